@@ -1,5 +1,5 @@
-#include "collector/inspect/logs/solve/absent.h"
 #include "collector/inspect/logs/problems.h"
+#include "collector/inspect/logs/solve/solve.h"
 #include "lib/str.h"
 #include <stdlib.h>
 #include <string.h>

@@ -1,4 +1,4 @@
-#include "collector/inspect/logs/solve/departures.h"
+#include "collector/inspect/logs/solve/solve.h"
 
 /* A removal is committed within this time, even if it has to wait for other publications. */
 #define COMMIT_US (120 * US_PER_S)

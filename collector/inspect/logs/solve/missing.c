@@ -1,4 +1,4 @@
-#include "collector/inspect/logs/solve/missing.h"
+#include "collector/inspect/logs/solve/solve.h"
 #include <inttypes.h>
 #include <stdio.h>
 #include <string.h>

@@ -1,5 +1,5 @@
 #include "collector/inspect/logs/solve/node_state.h"
-#include "collector/inspect/logs/solve/proof.h"
+#include "collector/inspect/logs/solve/solve.h"
 
 struct past_outage node_state_new_outage(const struct node_state *state, int64_t at_us)
 {

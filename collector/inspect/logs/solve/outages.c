@@ -1,7 +1,5 @@
-#include "collector/inspect/logs/solve/outages.h"
-#include "collector/inspect/logs/solve/missing.h"
 #include "collector/inspect/logs/solve/node_state.h"
-#include "collector/inspect/logs/solve/restarts.h"
+#include "collector/inspect/logs/solve/solve.h"
 
 /* ---- terms ---- */
 

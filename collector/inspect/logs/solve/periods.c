@@ -1,5 +1,5 @@
 #include "collector/inspect/logs/solve/periods.h"
-#include "collector/inspect/logs/solve/absent.h"
+#include "collector/inspect/logs/solve/solve.h"
 
 /* What is known at some line of a node's log. */
 struct reader {

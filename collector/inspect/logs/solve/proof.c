@@ -1,4 +1,4 @@
-#include "collector/inspect/logs/solve/proof.h"
+#include "collector/inspect/logs/solve/solve.h"
 
 /* The old master may have begun one more state, which it could not commit. */
 enum { MOST_VERSIONS_AHEAD = 2 };

@@ -1,5 +1,4 @@
-#include "collector/inspect/logs/solve/restarts.h"
-#include "collector/inspect/logs/solve/proof.h"
+#include "collector/inspect/logs/solve/solve.h"
 #include <inttypes.h>
 
 /* ---- the node goes down ---- */

@@ -1,14 +1,6 @@
 #include "collector/inspect/logs/solve/solve.h"
 #include "collector/inspect/logs/problems.h"
-#include "collector/inspect/logs/solve/absent.h"
 #include "collector/inspect/logs/solve/copies.h"
-#include "collector/inspect/logs/solve/departures.h"
-#include "collector/inspect/logs/solve/elections.h"
-#include "collector/inspect/logs/solve/missing.h"
-#include "collector/inspect/logs/solve/outages.h"
-#include "collector/inspect/logs/solve/stalls.h"
-#include "collector/inspect/logs/solve/voters.h"
-#include "collector/inspect/logs/solve/winners.h"
 #include <string.h>
 
 static int by_loss(const void *left, const void *right)

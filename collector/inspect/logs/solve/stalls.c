@@ -1,5 +1,4 @@
-#include "collector/inspect/logs/solve/stalls.h"
-#include "collector/inspect/logs/solve/proof.h"
+#include "collector/inspect/logs/solve/solve.h"
 
 /* A publication that begins this soon after the one before was already queued. */
 #define QUEUED_US (2 * US_PER_S)

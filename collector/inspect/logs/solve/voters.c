@@ -1,6 +1,5 @@
-#include "collector/inspect/logs/solve/voters.h"
-#include "collector/inspect/logs/solve/absent.h"
 #include "collector/inspect/logs/solve/periods.h"
+#include "collector/inspect/logs/solve/solve.h"
 #include <stdlib.h>
 
 /* How the period of one node, the witness, tells which nodes hold half of the votes or more. */

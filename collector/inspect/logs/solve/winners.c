@@ -1,4 +1,4 @@
-#include "collector/inspect/logs/solve/winners.h"
+#include "collector/inspect/logs/solve/solve.h"
 
 /* The lines of all logs that show a committed state, sorted by its version. */
 struct history {
