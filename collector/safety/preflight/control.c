@@ -1,5 +1,5 @@
-#include "collector/safety/preflight/control.h"
 #include "collector/safety/preflight/blast_radius.h"
+#include "collector/safety/preflight/ready.h"
 #include <string.h>
 
 static bool has_fault(const struct plan *plan)

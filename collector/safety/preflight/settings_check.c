@@ -1,5 +1,5 @@
-#include "collector/safety/preflight/settings_check.h"
 #include "collector/cluster/api/ask.h"
+#include "collector/safety/preflight/ready.h"
 #include "lib/clock.h"
 #include "lib/format/json.h"
 #include "lib/mem.h"

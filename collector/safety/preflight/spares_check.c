@@ -1,7 +1,6 @@
-#include "collector/safety/preflight/spares_check.h"
 #include "collector/cluster/api/ask.h"
 #include "collector/plan/schedule.h"
-#include "collector/safety/preflight/zone_check.h"
+#include "collector/safety/preflight/ready.h"
 #include "collector/zones/layout_ask.h"
 #include "lib/clock.h"
 #include "lib/format/json.h"

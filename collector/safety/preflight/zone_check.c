@@ -1,5 +1,5 @@
-#include "collector/safety/preflight/zone_check.h"
 #include "collector/cluster/observe/watched.h"
+#include "collector/safety/preflight/ready.h"
 #include "collector/zones/layout_ask.h"
 #include "collector/zones/zone_loss.h"
 #include "lib/mem.h"

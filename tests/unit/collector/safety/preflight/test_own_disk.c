@@ -1,5 +1,5 @@
 /* Which file systems the fault disk may freeze, by what a server says of them. */
-#include "collector/safety/preflight/own_disk.h"
+#include "collector/safety/preflight/ready.h"
 #include "tests/unit/engine_rig.h"
 #include <string.h>
 
