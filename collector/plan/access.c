@@ -1,5 +1,5 @@
 #include "collector/plan/access.h"
-#include "collector/plan/write.h"
+#include "collector/plan/impl.h"
 #include "lib/format/json.h"
 #include "lib/mem.h"
 #include <stdlib.h>

@@ -1,4 +1,4 @@
-#include "collector/plan/zones.h"
+#include "collector/plan/impl.h"
 #include "collector/plan/parse/value.h"
 #include "lib/mem.h"
 #include <inttypes.h>
