@@ -1,5 +1,5 @@
-#include "collector/trial/spare_watch.h"
 #include "collector/trial/result.h"
+#include "collector/trial/trial.h"
 #include "collector/variant/variation.h"
 #include "lib/clock.h"
 

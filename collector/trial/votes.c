@@ -1,4 +1,4 @@
-#include "collector/trial/votes.h"
+#include "collector/trial/trial.h"
 #include "collector/zones/layout_ask.h"
 #include "collector/zones/zone_loss.h"
 #include "schema/sql.h"

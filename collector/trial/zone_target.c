@@ -1,5 +1,5 @@
-#include "collector/trial/zone_target.h"
 #include "collector/trial/result.h"
+#include "collector/trial/trial.h"
 #include "collector/zones/layout_ask.h"
 #include "collector/zones/zone_loss.h"
 #include "lib/clock.h"
