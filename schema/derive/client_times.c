@@ -1,5 +1,4 @@
-#include "schema/derive/client_times.h"
-#include "schema/derive/stall.h"
+#include "schema/derive/derive.h"
 
 /* ---- the write probe ---- */
 

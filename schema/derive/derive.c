@@ -1,12 +1,8 @@
 /* verify derives old recordings again, and must get what they have stored. So a rule of this folder
  * may only change with a new line in schema/types/version.h. */
 #include "schema/derive/derive.h"
-#include "schema/derive/client_times.h"
 #include "schema/derive/health_times.h"
-#include "schema/derive/log_times.h"
 #include "schema/derive/probe_times.h"
-#include "schema/derive/replay.h"
-#include "schema/derive/watch_times.h"
 #include "schema/track/metrics.h"
 #include <string.h>
 

@@ -19,6 +19,7 @@
 
 #include "schema/derive/onset.h"
 #include "schema/track/counts.h"
+#include "schema/track/gaps.h"
 #include "schema/track/track.h"
 #include "schema/types/metric_value.h"
 #include "schema/types/rows.h"
@@ -46,5 +47,63 @@ struct derived {
 /* rows must outlive ret_derived. */
 void derive(const struct trial_rows *rows, struct derived *ret_derived);
 void derived_done(struct derived *derived);
+
+/* ---- replay.c -------------------------------------------------------------------------------- */
+
+/* Plays a trial of a drill again. It feeds the answers to a track in their order and, at
+ * the right moments, everything else: faults, ends of processes, the start, health. */
+
+/* Feeds the rows to to->track. Also sets has_fault, the victim, the master before the fault, and
+ * each round's re-election. */
+void replay_trial(const struct trial_rows *rows, struct derived *to);
+
+/* ---- stall.c --------------------------------------------------------------------------------- */
+
+/* Allows for a collector that was busy or stood still, and so saw something late. */
+
+/* Returns when a request or a command can have ended at the earliest, whose end the collector saw
+ * at seen_us. If it kept polling, that is about one period of the polls before. */
+int64_t stall_earliest_end_us(const struct trial_rows *rows, int64_t begun_us, int64_t seen_us);
+
+/* ---- client_times.c -------------------------------------------------------------------------- */
+
+/* The times that clients feel. The write probe indexes documents at a fixed rate, and
+ * the change probe asks for a change of the cluster state once there is a new master. */
+
+/* Adds "write gap" and "works again", for the probes that ran. Call it after replay_trial. */
+void client_times_add_metrics(const struct trial_rows *rows, struct derived *to);
+
+/* Finds the longest time without an acknowledged write that ends after fault_us. Right-censored if
+ * it lasted until writing ended; left-censored if it is no longer than the time between any two
+ * writes. Returns false if no write was acknowledged before fault_us. */
+bool client_times_write_gap(const struct trial_rows *rows, int64_t fault_us,
+			    struct metric_value *ret_value);
+
+/* ---- watch_times.c --------------------------------------------------------------------------- */
+
+/* The results of a trial in which rejoin only watched. Nobody recorded what was done,
+ * so they follow from the samples alone. */
+
+/* If anything happened, replaces to->track, and sets has_fault, the victim, the master before, and
+ * the metrics. */
+void watch_times_read(const struct trial_rows *rows, struct derived *to);
+
+/* ---- watch_gaps.c ---------------------------------------------------------------------------- */
+
+/* Turns the samples of a watch into the changes in which gaps.h finds gaps. */
+
+/* Finds the times without a lasting master in the window, and those in which a node was away. The
+ * caller frees both with vec_done. */
+void watch_gaps_find(const struct trial_rows *rows, master_gaps *ret_gaps,
+		     master_gaps *ret_absences);
+
+/* ---- log_times.c ----------------------------------------------------------------------------- */
+
+/* The results of a trial that was read out of logs. The logs tell which master each node
+ * applied, and when. Nobody knows when the old master failed, so the time counts from when a node
+ * had none. */
+
+/* Sets has_fault, the changes, the masters before and after, the counts and the one metric. */
+void log_times_read(const struct trial_rows *rows, struct derived *to);
 
 #endif

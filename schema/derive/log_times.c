@@ -1,4 +1,4 @@
-#include "schema/derive/log_times.h"
+#include "schema/derive/derive.h"
 #include "schema/track/gaps.h"
 
 /* Such a row says that a node still has no master: the loss, or its end, is not in the logs. */

@@ -1,7 +1,7 @@
 /* Each piece of evidence gives a moment at which the node still worked, or one by which it had
  * stopped. Begin with onset_of_round, at the end. */
 #include "schema/derive/onset.h"
-#include "schema/derive/stall.h"
+#include "schema/derive/derive.h"
 #include "schema/types/fault.h"
 
 /* Stands for an upper bound that the evidence does not give. */

@@ -1,6 +1,5 @@
-#include "schema/derive/replay.h"
+#include "schema/derive/derive.h"
 #include "schema/derive/onset.h"
-#include "schema/derive/stall.h"
 #include "schema/types/fault.h"
 #include <stdlib.h>
 #include <string.h>

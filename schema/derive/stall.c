@@ -1,4 +1,4 @@
-#include "schema/derive/stall.h"
+#include "schema/derive/derive.h"
 
 /* Returns when the latest poll was sent that was over by until_us; TRACK_NEVER: none was. */
 static int64_t latest_poll_sent_us(const struct trial_rows *rows, int64_t until_us)

@@ -1,4 +1,4 @@
-#include "schema/derive/watch_gaps.h"
+#include "schema/derive/derive.h"
 #include "schema/derive/watch_judge.h"
 #include <string.h>
 

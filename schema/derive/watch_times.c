@@ -1,5 +1,4 @@
-#include "schema/derive/watch_times.h"
-#include "schema/derive/watch_gaps.h"
+#include "schema/derive/derive.h"
 #include "schema/derive/watch_judge.h"
 #include "schema/track/metrics.h"
 

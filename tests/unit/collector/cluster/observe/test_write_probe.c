@@ -1,7 +1,7 @@
 #include "collector/cluster/observe/write_probe.h"
 #include "lib/clock.h"
 #include "lib/mem.h"
-#include "schema/derive/client_times.h"
+#include "schema/derive/derive.h"
 #include "tests/unit/fake.h"
 #include "tests/unit/unit.h"
 #include <stdlib.h>
