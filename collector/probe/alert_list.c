@@ -1,5 +1,4 @@
 #include "collector/probe/alert_list.h"
-#include "collector/probe/alert_text.h"
 #include "lib/format/json.h"
 #include "lib/net/address.h"
 #include "lib/vec.h"

@@ -1,4 +1,4 @@
-#include "collector/probe/alert_text.h"
+#include "collector/probe/alert_list.h"
 #include "lib/crypto/hash.h"
 #include "lib/format/json.h"
 #include "lib/format/secret.h"

@@ -1,6 +1,5 @@
 /* Finds the groups that each stratum compares, and whether their times drift. */
 #include "report/compare/compare.h"
-#include "report/compare/compare_pair.h"
 #include "report/model/clocks.h"
 #include <math.h>
 #include <string.h>

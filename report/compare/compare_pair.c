@@ -1,4 +1,4 @@
-#include "report/compare/compare_pair.h"
+#include "report/compare/compare.h"
 #include "report/compare/compare_units.h"
 #include "report/model/clocks.h"
 #include "report/model/study_sizes.h"

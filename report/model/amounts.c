@@ -1,4 +1,4 @@
-#include "report/model/amounts.h"
+#include "report/model/model.h"
 #include "schema/sql.h"
 
 _Static_assert((int)REPORT_AMOUNTS_HAS_SHARDS == (int)N_AMOUNTS, "each amount has a column");

@@ -1,6 +1,6 @@
-#include "schema/track/whole.h"
 #include "lib/str.h"
 #include "schema/track/state.h"
+#include "schema/track/track.h"
 #include <stdio.h>
 
 static bool is_in_plan(const struct track *t, const char *name)

@@ -1,4 +1,4 @@
-#include "report/render/text/narrow.h"
+#include "report/render/text/section.h"
 #include <math.h>
 #include <string.h>
 
