@@ -60,10 +60,9 @@ static int refuse_other_marks(struct http *http, const struct driver *driver,
 		if (!str_starts(setting, PREFIX) || is_own(setting + strlen(PREFIX), own))
 			continue;
 		err_set(err, ERR_ENV,
-			"another drill has locked this cluster: %.*s. If that drill is no longer "
-			"running, run 'rejoin heal' on its recording, or undo its changes by hand "
-			"and set the persistent "
-			"setting %s to null via %s",
+			"another drill has locked this cluster, and may still be running: %.*s. "
+			"Only if it is no longer running, run 'rejoin heal' on its recording, or "
+			"undo its changes by hand and set the persistent setting %s to null via %s",
 			shown_length(text), text, setting, driver->nodes.v[0].http_url);
 	}
 	json_decref(json);
