@@ -62,11 +62,11 @@ static int prepare_new_head(const struct drill *d, struct err *err)
 	if (seal_read_state(s->store, s->study_id, d->sign_key, &state, err))
 		return err->code;
 	if (state.has_other_signer && d->sign_key)
-		log_warn("the drill was signed with another key; its new hash is signed only with "
-			 "this one");
+		log_warn("the drill was signed with another key; its new audit hash is signed only "
+			 "with this one");
 	else if (state.has_other_signer)
-		log_warn("this run changes the drill's hash, so the existing signature will not "
-			 "cover it; sign the drill again with 'rejoin sign --key'");
+		log_warn("this run changes the drill's audit hash, so the existing signature will "
+			 "not cover it; sign the drill again with 'rejoin sign --key'");
 	return seal_keep_head(s->store, s->study_id, err);
 }
 

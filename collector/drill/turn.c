@@ -204,12 +204,13 @@ static int fail_unrestored(struct drill *d, int code, const struct err *why, str
 	mem_auto char *before = mem_strdup(is_repeated ? ""
 					   : code < 0  ? err->text
 						       : d->stop_reason);
+	mem_auto char *unrestored =
+		variation_describe_unrestored(d->session.store, d->session.session_id);
 
 	d->session.unhealed = true;
 	*err = (struct err)ERR_INIT;
-	return err_set(err, ERR_UNHEALED,
-		       "%.700s%s" VARIATION_NOT_RESTORED ": %.800s; " VARIATION_WAYS_OUT, before,
-		       before[0] ? "; " : "", why->text);
+	return err_set(err, ERR_UNHEALED, "%.700s%s%s: %.800s; " VARIATION_WAYS_OUT, before,
+		       before[0] ? "; " : "", unrestored, why->text);
 }
 
 /* A failed drill keeps its exit code, and so does another error. */

@@ -94,6 +94,7 @@ int presence_end_health_watch(struct variation *v, struct polled_nodes *polled, 
 {
 	struct observe *observe = polled->session.observe;
 	mem_auto char *detail = NULL;
+	mem_auto char *red = NULL;
 	int64_t red_us;
 
 	if (!observe)
@@ -103,10 +104,10 @@ int presence_end_health_watch(struct variation *v, struct polled_nodes *polled, 
 	presence_end_polls(polled);
 	if (!red_us)
 		return err->code;
-	detail = mem_printf("health was red for at least %.1f s during %s, although there was a "
-			    "master; make the hook wait for green health "
-			    "after each restart, or accept the risk with allow: [%s]",
-			    red_health_seconds(red_us), hook_key(v->session->plan, action),
+	red = red_health_text(red_us);
+	detail = mem_printf("%s during %s, although there was a master; make the hook wait for "
+			    "green health after each restart, or accept the risk with allow: [%s]",
+			    red, hook_key(v->session->plan, action),
 			    plan_allow_names[ALLOW_UNAVAILABLE_INDICES]);
 	return journal_fail_unplanned(v, detail, err);
 }

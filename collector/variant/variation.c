@@ -56,6 +56,14 @@ bool variation_may_be_open(struct store *store, int64_t session_id)
 	return err.code != 0;
 }
 
+char *variation_describe_unrestored(struct store *store, int64_t session_id)
+{
+	static const char locked[] = "the cluster is not restored, and stays locked";
+	mem_auto char *left = variants_describe_left(store, session_id, &(struct err)ERR_INIT);
+
+	return left ? mem_printf("%s (%.250s)", locked, left) : mem_strdup(locked);
+}
+
 void variation_free(struct variation *v)
 {
 	if (!v)

@@ -27,7 +27,6 @@
 
 #include "collector/cluster/condition.h"
 
-#define VARIATION_NOT_RESTORED "the cluster is not restored, and stays locked"
 #define VARIATION_WAYS_OUT                                                                         \
 	"remove the cause and run 'rejoin heal', or undo the variant by hand and use "             \
 	"'heal --done all'; heal uses the plan as it was recorded"
@@ -52,6 +51,8 @@ int variation_recall(struct session *session, struct err *err);
 void variation_free(struct variation *variation); /* NULL is fine, here and below */
 /* True if the session of this recording has not restored its cluster, or if that cannot be read. */
 bool variation_may_be_open(struct store *store, int64_t session_id);
+/* Says that the cluster is not restored, and in which variant. The caller frees the text. */
+char *variation_describe_unrestored(struct store *store, int64_t session_id);
 
 /* Turns the cluster into this one of the plan, waits until it is at rest, and tells the user what
  * has changed. ERR_INTERRUPTED after a signal, which never ends a hook, or if the guard says no. */

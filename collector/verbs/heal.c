@@ -48,6 +48,8 @@ static int run(const struct opt_verb *verb, int argc, char **argv, struct err *e
 		if (heal_sessions(loop, store, HEAL_ALL, &consent, &n_sessions, err) == 0 &&
 		    n_sessions == 0)
 			out_line("nothing to heal");
+		out_flush();
+		heal_print_new_hashes(store, NULL);
 		err->omits_usage = true; /* These errors are about the recording. */
 	}
 	/* The nodes are healed even if nobody can read that, so this is only a warning. */
@@ -65,7 +67,8 @@ const struct opt_verb verb_heal = {
 	.summary = "Restores the nodes and cleans up after an interrupted drill.",
 	.text = "Restarts or reconnects every node that the drill left stopped or partitioned, and "
 		"undoes any variant that it left applied. It also removes the lock and the test "
-		"indices that the drill left in the cluster. It is safe to run more than once.\n"
+		"indices that the drill left in the cluster. It is safe to run more than once. If "
+		"it changes the drill's audit hash, it prints the new one for your ticket.\n"
 		"\n"
 		"heal notices if you have already restored a node yourself. If it cannot tell, or "
 		"if a node is gone permanently, use --done to mark the node as resolved. With "

@@ -66,17 +66,18 @@ static const char *time_text(const struct model_value *value)
 static void add_missed_objective(const struct model *model, const struct model_trial *trial,
 				 struct problems *problems)
 {
-	double rto_s = (double)model->studies.v[trial->study].record.rto_us / 1e6;
+	const struct study_record *record = &model->studies.v[trial->study].record;
+	double rto_s = (double)record->rto_us / 1e6;
 	struct rto_counts counts = {0};
 
 	if (!study_has_missed_rto(model, trial))
 		return;
 	study_count_rto(model, trial, &counts);
-	add_problem(
-		problems, RANK_OBJECTIVE, model_least_s(counts.worst) - rto_s,
-		textf("%s took %s, but the objective is %.10g s",
-		      counts.worst == study_later_outage(trial) ? "a later outage" : "the outage",
-		      time_text(counts.worst), rto_s));
+	add_problem(problems, RANK_OBJECTIVE, model_least_s(counts.worst) - rto_s,
+		    textf("%s took %s, but the objective is %.10g s",
+			  counts.worst == study_later_outage(trial) ? "a later outage"
+								    : study_rto_subject(record),
+			  time_text(counts.worst), rto_s));
 }
 
 /* A requirement such as rejoin.p95<60s fails because of the trials that took longer than that. */

@@ -133,18 +133,21 @@ static int seal_file(struct merging *m, const char *const *path, const char *mer
 	struct store *store = NULL;
 
 	vec_for (study, &m->studies) {
+		char head[HASH_HEX_SIZE] = "";
+
 		if (study->path != path || !study->taken || !study->is_converted)
 			continue;
 		if (!m->merged && store_open(merged_path, STORE_APPEND, &m->merged, err))
 			break;
 		if (!store && interrupt_open(*path, STORE_READ_TABLES, &store, err))
 			break;
-		if (seal_again(m->merged, store, study->id, study->uuid, err))
+		if (seal_again(m->merged, store, study->id, study->uuid, head, err))
 			break;
 		vec_push(&m->warnings,
 			 mem_printf("drill '%s' (%.8s) was converted and resealed; keep %s, "
-				    "because its original seal and signature were not copied",
-				    study->name, study->uuid, *path));
+				    "because its original seal and signature were not copied%s%s",
+				    study->name, study->uuid, *path,
+				    head[0] ? "; new audit hash: " : "", head));
 	}
 	store_close(store, err);
 	return err->code;

@@ -29,6 +29,10 @@ static void load_restoration(struct model_study *study, struct store *store, str
 {
 	store_for (row, store, SQL_REPORT_RESTORATION, err, STORE_INT(study->id),
 		   STORE_TEXT(VARIANTS_AS_FOUND)) {
+		mem_auto char *left = variants_describe_left(
+			store, store_int(row, REPORT_RESTORATION_UNRESTORED_SESSION_ID), err);
+
+		study->variant_left = left ? keep(text_clean(left)) : NULL;
 		study->has_changed_cluster = store_int(row, REPORT_RESTORATION_HAS_CHANGED_CLUSTER);
 		study->was_closed_by_hand = store_int(row, REPORT_RESTORATION_WAS_CLOSED_BY_HAND);
 		study->variant_as_found = text_column(row, REPORT_RESTORATION_VARIANT_AS_FOUND);

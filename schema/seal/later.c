@@ -58,7 +58,7 @@ int seal_open_session_again(struct store *store, int64_t session_id, bool *ret_w
 		hash_hex(store_blob(row, SEAL_HEAD_HEAD, &n_bytes), hex);
 		str_add(&detail, "opened ");
 		add_verb_and_time(store, &detail);
-		str_addf(&detail, " to restore the cluster; the head before was %s", hex);
+		str_addf(&detail, " to restore the cluster; the audit hash before was %s", hex);
 		*ret_was_signed = !store_is_null(row, SEAL_HEAD_PUBLIC_KEY);
 		if (*ret_was_signed)
 			str_add(&detail, ", and its signature does not carry over");

@@ -31,13 +31,15 @@ WHERE p.session_id = ?1 AND p.action = 'vary';
 
 -- name: variants_maybe_in_force
 -- The last variant that session ?1 has set successfully, and those that it has attempted since.
-SELECT c.label AS label, p.done_us IS NOT NULL AND p.error IS NULL AS has_worked
+SELECT c.label AS label, max(p.done_us IS NOT NULL AND p.error IS NULL) AS has_worked
 FROM step p
 JOIN node n USING (node_id)
 JOIN cluster c USING (cluster_id)
 WHERE p.session_id = ?1 AND p.action IN ('try', 'apply')
       AND p.step_id >= (SELECT coalesce(max(step_id), 0) FROM step
-                        WHERE session_id = ?1 AND action IN ('try', 'apply') AND done_us IS NOT NULL AND error IS NULL);
+                        WHERE session_id = ?1 AND action IN ('try', 'apply') AND done_us IS NOT NULL AND error IS NULL)
+GROUP BY c.label
+ORDER BY min(p.step_id);
 
 -- name: last_found
 SELECT settings FROM cluster WHERE study_id = ?1 AND label = ?2 AND settings IS NOT NULL ORDER BY cluster_id DESC LIMIT 1;

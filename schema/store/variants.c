@@ -33,6 +33,16 @@ void variants_add(struct variants *variants, const char *label, json_t *settings
 								json_incref(settings), held_bytes});
 }
 
+char *variants_describe_left(struct store *store, int64_t session_id, struct err *err)
+{
+	str_auto struct str labels = STR_INIT;
+
+	store_for (row, store, SQL_VARIANTS_MAYBE_IN_FORCE, err, STORE_INT(session_id))
+		str_addf(&labels, "%s\"%s\"", labels.n ? " or " : "",
+			 store_text(row, VARIANTS_MAYBE_IN_FORCE_LABEL));
+	return labels.n ? mem_printf("the variant %s may still be in force", labels.s) : NULL;
+}
+
 void variants_done(struct variants *variants)
 {
 	vec_for (seen, &variants->seen) {

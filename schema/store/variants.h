@@ -30,6 +30,9 @@ struct variants {
  * Call variants_done after a failure, too. */
 int variants_read(struct store *store, int64_t study_id, struct variants *ret_variants,
 		  struct err *err);
+/* For a session that has not restored its cluster. Returns 'the variant "x" may still be in force',
+ * or NULL if the session has applied none. The caller frees the text, and cleans it. */
+char *variants_describe_left(struct store *store, int64_t session_id, struct err *err);
 /* Adds an application that is not stored yet. The keys of changes are the settings that it has
  * changed. Takes over nothing. */
 void variants_add(struct variants *variants, const char *label, json_t *settings, json_t *changes,

@@ -234,8 +234,8 @@ void transcript_describe_check(struct str *ret_text)
 		if (is_heading)
 			is_shown = str_same(line, "connected") || str_same(line, "not checked") ||
 				   str_same(line, "during the drill");
-		if (is_shown || str_starts(line, "time ") || str_starts(line, "typical downtime") ||
-		    str_starts(line, "forecast "))
+		if (is_shown || str_starts(line, "time ") ||
+		    str_starts(line, "typical failover time") || str_starts(line, "forecast "))
 			str_addf(ret_text, "%s\n", line);
 	}
 }

@@ -1,4 +1,5 @@
 #include "collector/cluster/observe/red_health.h"
+#include "lib/mem.h"
 #include "schema/track/track.h"
 #include <string.h>
 
@@ -89,4 +90,13 @@ int64_t red_health_us(const sample_rows *samples, const health_rows *healths, co
 				track_max(longest_us, poll->done_us - poll->took_us - *since_us);
 	}
 	return longest_us;
+}
+
+char *red_health_text(int64_t red_us)
+{
+	int64_t tenths = red_us / 100000;
+
+	if (!tenths)
+		return mem_strdup("health was red for a moment");
+	return mem_printf("health was red for at least %.1f s", (double)tenths / 10);
 }

@@ -15,10 +15,8 @@
 int64_t red_health_us(const sample_rows *samples, const health_rows *healths,
 		      const bool *is_victim);
 
-/* For a message. It is rounded down to 0.1 s, so that "at least" stays true. */
-static inline double red_health_seconds(int64_t red_us)
-{
-	return (double)(red_us - red_us % 100000) / 1e6;
-}
+/* Returns "health was red for at least 1.2 s", rounded down so that it stays true. The caller frees
+ * the text. */
+char *red_health_text(int64_t red_us);
 
 #endif

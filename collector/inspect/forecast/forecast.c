@@ -427,8 +427,8 @@ static void say_advice(const struct forecast *forecast)
 	if (!has_advice)
 		return;
 	say(forecast,
-	    "advice: TCP keep-alives would cut the downtime after a machine or network failure to "
-	    "%s, unless there is a proxy between the nodes",
+	    "advice: TCP keep-alives would cut the failover time after a machine or network "
+	    "failure to %s, unless there is a proxy between the nodes",
 	    phrase_range(advice.downtime));
 	say(forecast, "  they also apply to remote cluster connections, so a network outage of "
 		      "that length would interrupt cross-cluster search and replication");

@@ -21,7 +21,8 @@
 #include "collector/inspect/forecast/state_cost.h"
 
 /* Stands above the lines. */
-#define FORECAST_HEAD "typical downtime if the master fails (individual failovers can take longer)"
+#define FORECAST_HEAD                                                                              \
+	"typical failover time if the master fails (individual failovers can take longer)"
 
 /* What is known besides the settings. It overrides them. */
 struct forecast_options {

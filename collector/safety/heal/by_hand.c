@@ -6,6 +6,7 @@
 #include "lib/str.h"
 #include "lib/vec.h"
 #include "schema/sql.h"
+#include "schema/store/variants.h"
 #include "schema/types/fault.h"
 #include <inttypes.h>
 #include <pwd.h>
@@ -139,11 +140,12 @@ static void leave_in_variant(struct store *store, int64_t session_id, const stru
 {
 	mem_auto char *detail =
 		declaration(declared, "the cluster may stay as it is (not restored by rejoin)");
+	mem_auto char *left = variants_describe_left(store, session_id, &(struct err)ERR_INIT);
 
 	if (by_hand_covers_all(declared) &&
 	    store_by_hand(store, session_id, step, detail, err) == 0)
-		out_line("session %" PRId64 ": left the cluster as it is, without restoring it",
-			 session_id);
+		out_line("session %" PRId64 ": left the cluster as it is, without restoring it%s%s",
+			 session_id, left ? "; " : "", left ? left : "");
 }
 
 int by_hand_close_steps(struct store *store, int64_t session_id, const struct by_hand *declared,

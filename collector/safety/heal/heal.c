@@ -90,7 +90,7 @@ static int undo_session_or_record_by_hand(struct loop *loop, struct store *store
 	if (s->ops && s->owes_hook)
 		owed_hooks_run(loop, store, s, consent, &result.done_options, &left);
 	if (s->owes_restore && result.lacks_credentials)
-		owed_restore_give_up(&left);
+		owed_restore_give_up(store, s, &left);
 	else if (s->ops && s->owes_restore)
 		owed_restore_run(loop, store, s, consent, ret_foreign, &left);
 	if (!left.code)
@@ -247,4 +247,18 @@ int heal_sessions(struct loop *loop, struct store *store, enum heal_scope scope,
 	}
 	open_sessions_done(&sessions);
 	return err->code;
+}
+
+void heal_print_new_hashes(struct store *store, const char *known_head)
+{
+	struct err ignored = ERR_INIT; /* verify prints the hashes, too. */
+
+	store_for (row, store, SQL_SEAL_HEADS, &ignored) {
+		const char *head = store_text(row, SEAL_HEADS_HEAD);
+
+		if (seal_has_new_head(store, store_int(row, SEAL_HEADS_STUDY_ID)) &&
+		    !str_same(head, known_head))
+			log_info("sealed; drill %s has a new audit hash: %s",
+				 store_text(row, SEAL_HEADS_NAME), head);
+	}
 }

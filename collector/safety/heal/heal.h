@@ -41,4 +41,8 @@ bool heal_may_be_needed(const char *path);
 int heal_sessions(struct loop *loop, struct store *store, enum heal_scope scope,
 		  const struct heal_consent *consent, int *ret_n_sessions, struct err *err);
 
+/* Prints the audit hash of each drill that was sealed through this handle, unless it is known_head,
+ * which the caller prints. Call it last, because a failure may seal a drill too. */
+void heal_print_new_hashes(struct store *store, const char *known_head);
+
 #endif

@@ -30,9 +30,11 @@ static void add_to_left(const char *text, struct err *err)
 	err_set(err, ERR_UNHEALED, "%.500s%s%s", before, before[0] ? "; " : "", text);
 }
 
-void owed_restore_give_up(struct err *err)
+void owed_restore_give_up(struct store *store, const struct open_session *session, struct err *err)
 {
-	add_to_left(VARIATION_NOT_RESTORED, err);
+	mem_auto char *unrestored = variation_describe_unrestored(store, session->session_id);
+
+	add_to_left(unrestored, err);
 }
 
 int owed_restore_run(struct loop *loop, struct store *store, const struct open_session *session,
@@ -46,10 +48,13 @@ int owed_restore_run(struct loop *loop, struct store *store, const struct open_s
 		return err->code;
 	snprintf(s.study_uuid, sizeof s.study_uuid, "%s", session->study_uuid);
 	if (restore_cluster(&s, session, consent, err->code ? VARIATION_FAULT_LEFT : NULL,
-			    ret_foreign, &own))
-		err_wrap(&own, VARIATION_NOT_RESTORED);
-	else if (claim_release_held(&s, &own) == 0)
+			    ret_foreign, &own)) {
+		mem_auto char *unrestored = variation_describe_unrestored(store, s.session_id);
+
+		err_wrap(&own, "%s", unrestored);
+	} else if (claim_release_held(&s, &own) == 0) {
 		out_line("session %" PRId64 ": removed the drill's lock", session->session_id);
+	}
 	if (own.code)
 		add_to_left(own.text, err);
 	variation_free(s.variation);

@@ -10,6 +10,6 @@
 int owed_restore_run(struct loop *loop, struct store *store, const struct open_session *session,
 		     const struct heal_consent *consent, struct err *ret_foreign, struct err *err);
 /* Call this instead if err already says why the cluster cannot be reached. */
-void owed_restore_give_up(struct err *err);
+void owed_restore_give_up(struct store *store, const struct open_session *session, struct err *err);
 
 #endif

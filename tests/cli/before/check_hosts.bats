@@ -37,6 +37,7 @@ checks() {
     checks 3
     [[ $output == *" !! index shop "*"--set allow=unavailable_indices"* ]]
     checks 0 --set allow=unavailable_indices
+    [[ ${lines[-1]} == "ready: no check blocks restarting a node; see the warning"* ]]
     [[ $output == *$'during a restart\n  index shop '*$'\n  1 other index '*$'\n  writes will be blocked '* ]]
     echo '{"shop": ["d4", "n2"]}' > "$sim/indices"
     checks 0

@@ -7,7 +7,7 @@ load forecast_common.bash
     printf 'cluster.name: shop\ncluster.publish.timeout: 10s\ncluster.initial_master_nodes: [a, b, c]\n' > elasticsearch.yml
     rejoin forecast elasticsearch.yml > out
     diff - out << 'END'
-typical downtime if the master fails (individual failovers can take longer)
+typical failover time if the master fails (individual failovers can take longer)
   3 master-eligible nodes, according to cluster.initial_master_nodes (line 3)
   its process is stopped or killed: 0.3 to 1.5 s if there are only a few indices
     in our tests on two CPU cores, 600 indices added 2.0 s, 60000 fields added 0.5 s, and 300 replicas added 3.1 s
@@ -18,7 +18,7 @@ typical downtime if the master fails (individual failovers can take longer)
   assumed: all master-eligible nodes have these settings
   assumed: the nodes are nearby, as in the zones of one region
   assumed: net.ipv4.tcp_retries2 is at the Linux default of 15
-  advice: TCP keep-alives would cut the downtime after a machine or network failure to 10 to 16 s, unless there is a proxy between the nodes
+  advice: TCP keep-alives would cut the failover time after a machine or network failure to 10 to 16 s, unless there is a proxy between the nodes
     they also apply to remote cluster connections, so a network outage of that length would interrupt cross-cluster search and replication
     set this in elasticsearch.yml or opensearch.yml on every node, then restart them one by one:
       transport.tcp.keep_idle: 2

@@ -25,7 +25,7 @@ sums_up() {
 costs() {
     rejoin check --hosts "$(first_host)" > out || true
     cat out
-    sed -n "/^typical downtime if /,/^$/p" out | sed '1d;$d' > said
+    sed -n "/^typical failover time if /,/^$/p" out | sed '1d;$d' > said
     for text in "$@"; do grep -F -- "$text" said || return 1; done
 }
 
@@ -49,7 +49,7 @@ costs_nothing_known() {
   settings: all relevant settings are at their default values
   assumed: the nodes are nearby, as in the zones of one region
   assumed: net.ipv4.tcp_retries2 is at the Linux default of 15
-  advice: TCP keep-alives would cut the downtime after a machine or network failure to 10 to 16 s, unless there is a proxy between the nodes
+  advice: TCP keep-alives would cut the failover time after a machine or network failure to 10 to 16 s, unless there is a proxy between the nodes
     they also apply to remote cluster connections, so a network outage of that length would interrupt cross-cluster search and replication
     set this in elasticsearch.yml on every node, then restart them one by one:
       transport.tcp.keep_idle: 2

@@ -34,7 +34,7 @@ killed_during() {
     touch "$sim/up-n1"
     wait_for test -e "$sim/pid-n1"
     run -0 rejoin heal d.sqlite
-    [ "$output" = "session 1: node n1: the 'cut' step was already undone" ]
+    heal_printed "session 1: node n1: the 'cut' step was already undone"
     [[ $(by_hand) == "heal could not undo the 'cut' step on node n1 (the mend command for n1 failed: sh: exit code 1), but found the node back in its cluster at "* ]]
     run ! marks
     is_healed

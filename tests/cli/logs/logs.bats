@@ -281,6 +281,8 @@ one_election() {
     run rejoin logs bad.csv
     [ "$status" -eq 3 ]
     [[ $output == *"bad.csv: skipped entries whose date cannot be read, such as '05.03.2026 02:10:11.482'; export the log with ISO 8601"* ]]
+    run rejoin logs - < <(sed 's/05.03.2026 02:10:11.482/2026-03-05 02:10:11.482 -0500/' bad.csv)
+    [[ $status = 3 && $output == *"such as '2026-03-05 02:10:11.482 -0500';"* ]]
     run rejoin logs --anonymize bad.csv
     [[ $status = 3 && $output == *"date cannot be read;"* ]]
     sed 's/05.03.2026/2026-03-05/' bad.csv > good.csv

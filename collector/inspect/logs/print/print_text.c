@@ -119,7 +119,7 @@ static void add_row(struct table *table, const struct past_election *election)
 static void add_table(const struct past *past, bool is_md, struct str *text)
 {
 	const char *const heads[] = {past->lacks_zone ? "when" : "when (UTC)",
-				     "downtime",
+				     "failover",
 				     "no master",
 				     "from",
 				     "to",

@@ -1,4 +1,5 @@
 #include "collector/cluster/observe/red_health.h"
+#include "lib/mem.h"
 #include "schema/track/track.h"
 #include "tests/unit/unit.h"
 
@@ -92,6 +93,14 @@ static void a_victim_is_not_believed(void **unused)
 	assert_int_equal(red_us_of("1r1r1", true), 0);
 }
 
+static void the_text_never_claims_more_than_was_seen(void **unused)
+{
+	mem_auto char *brief = red_health_text(99999), *longer = red_health_text(1299999);
+
+	assert_string_equal(brief, "health was red for a moment");
+	assert_string_equal(longer, "health was red for at least 1.2 s");
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -100,6 +109,7 @@ int main(void)
 		cmocka_unit_test(a_view_during_a_slow_poll_counts_too),
 		cmocka_unit_test(a_victim_is_not_believed),
 		cmocka_unit_test(a_node_that_is_red_alone_is_not_believed),
+		cmocka_unit_test(the_text_never_claims_more_than_was_seen),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);
