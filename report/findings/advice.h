@@ -12,7 +12,7 @@ struct advice {
 	 * takes 0.23 s longer." NULL: the answer has no rows. */
 	const char *comparison;
 	struct failures failures;
-	const char *text; /* the comparison, then the failures; NULL if there is no comparison */
+	const char *text; /* the comparison and the failures; NULL if there is no comparison */
 	/* What to run next; NULL: the trials have answered the question. */
 	const char *doubt;
 	VEC(const char *) notes; /* sentences that explain the advice */

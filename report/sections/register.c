@@ -155,6 +155,8 @@ static void add_entry(struct section_table *table, const struct report *report,
 
 	section_cell(table, drill->started);
 	section_cell(table, name_of(drill->study));
+	if (model->studies.n > 1)
+		table->cells.v[table->cells.n - 1].link = section_record_id(drill->study);
 	section_cell(table, kinds_of(model, study));
 	add_worst_time(table, model, study, metric_of(report, study));
 	add_text(table, report, objectives_of(model, study));

@@ -70,8 +70,11 @@ static void add_cell(struct page *page, const struct section_table *table, size_
 
 	str_addf(page->out, "<%s%s%s>", tag, column->is_key ? " scope=\"row\"" : "",
 		 class_of(name, column));
-	html_add(page->out, cell->is_marked ? "<strong>%s</strong>" : "%s",
-		 section_cell_text(cell, column->kind));
+	if (cell->link)
+		html_add(page->out, "<a href=\"#%s\">%s</a>", cell->link, cell->text);
+	else
+		html_add(page->out, cell->is_marked ? "<strong>%s</strong>" : "%s",
+			 section_cell_text(cell, column->kind));
 	str_addf(page->out, "</%s>", tag);
 }
 

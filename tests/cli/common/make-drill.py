@@ -105,7 +105,7 @@ class Drill:
             "session",
             study_id=study,
             tool_version="0.1.0",
-            command_line='["rejoin-collector","run","three-four-five.yml"]',
+            command_line='["rejoin","run","three-four-five.yml"]',
             libraries='{"sqlite":"3.40.1","curl":"7.88.1"}',
             host="bench-1",
             kernel="Linux 6.1.0-18-amd64 #1 SMP x86_64",

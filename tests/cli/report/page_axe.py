@@ -12,7 +12,7 @@ from page_browser import Look
 
 RUN = """
 var done = arguments[0];
-document.querySelectorAll('details').forEach(d => { d.removeAttribute('name'); d.open = true; });
+document.querySelectorAll('details').forEach(d => d.open = true);
 axe.run({resultTypes: ['violations'], rules: {'color-contrast': {enabled: false}}}).then(
     found => done([found.passes.length, found.violations.map(v => `${v.id}: ${v.help}: ${v.nodes[0].html}`)]),
     error => done([0, [String(error)]]));

@@ -130,8 +130,9 @@ static void the_smallest_size_of_each_tolerance(void **state)
 	assert_string_equal(
 		advice_text(SET_UPS({.size = 3, .failover_s = 1, .first_trial = TIMES_OUT},
 				    {.size = 4, .failover_s = 1})),
-		"No cluster size can be recommended based on this drill. " NO_GAIN
-		". \"3 master-eligible\" failed, because the cluster did not recover.");
+		"\"3 master-eligible\" failed, because the cluster did not recover. No cluster "
+		"size "
+		"can be recommended based on this drill. " NO_GAIN ".");
 }
 
 static void no_size_that_failed(void **state)
@@ -140,13 +141,13 @@ static void no_size_that_failed(void **state)
 	assert_string_equal(
 		advice_text(SET_UPS({.size = 3, .failover_s = 1, .first_trial = TIMES_OUT},
 				    {.size = 5, .failover_s = 1})),
-		"Use 5 master-eligible nodes. \"3 master-eligible\" failed, because the cluster "
-		"did not recover.");
+		"\"3 master-eligible\" failed, because the cluster did not recover. Use 5 "
+		"master-eligible nodes.");
 	assert_string_equal(
 		advice_text(SET_UPS({.size = 3, .failover_s = 1},
 				    {.size = 5, .failover_s = 1, .first_trial = LOSES_WRITES})),
-		"Use 3 master-eligible nodes. \"5 master-eligible\" failed, because acknowledged "
-		"writes were lost.");
+		"\"5 master-eligible\" failed, because acknowledged writes were lost. Use 3 "
+		"master-eligible nodes.");
 	assert_string_equal(
 		advice_text(SET_UPS({.size = 3, .failover_s = 1, .first_trial = LOSES_QUORUM},
 				    {.size = 4, .failover_s = 1, .first_trial = LOSES_QUORUM},
@@ -157,8 +158,8 @@ static void no_size_that_failed(void **state)
 	assert_string_equal(
 		advice_text(SET_UPS({.size = 3, .failover_s = 1, .first_trial = TIMES_OUT},
 				    {.size = 5, .failover_s = 1, .first_trial = TIMES_OUT})),
-		"No cluster size can be recommended based on this drill. The drill failed, because "
-		"the cluster did not recover.");
+		"The drill failed, because the cluster did not recover. No cluster size can be "
+		"recommended based on this drill.");
 }
 
 static void no_size_that_missed_what_the_plan_asks(void **state)
