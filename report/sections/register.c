@@ -5,6 +5,7 @@
 #include "report/model/probes.h"
 #include "report/out/phrase.h"
 #include "report/sections/trend.h"
+#include <inttypes.h>
 #include <math.h>
 #include <string.h>
 
@@ -331,4 +332,9 @@ void section_drills(const struct report *report, struct section *ret, struct err
 		     "The worst time and the first median are of each drill's %s. The amounts of "
 		     "data are the medians of its trials.",
 		     name_times(report));
+}
+
+const char *section_record_id(const struct model_study *study)
+{
+	return textf("drill-%" PRId64, study->id);
 }
