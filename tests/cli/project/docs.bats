@@ -110,7 +110,7 @@ are_said() {
 
 # on_terminal ARGUMENT...: runs rejoin as the pages show it
 on_terminal() {
-    NO_COLOR=1 TERM=xterm python3 "$BATS_TEST_DIRNAME/../common/on_pty.py" --answer yes "${WIDTH:-100}" "$(command -v rejoin)" "$@" |
+    NO_COLOR=1 TERM=xterm python3 "$BATS_TEST_DIRNAME/../common/on_pty.py" --answer yes 100 "$(command -v rejoin)" "$@" |
         sed 's/\r\x1b\[K/\n/g'
 }
 
@@ -127,7 +127,7 @@ on_terminal() {
 }
 
 @test "README.md shows what a recorded demo says" {
-    WIDTH=80 on_terminal summary "$root/data/recorded/demo.sqlite" | alike > said
+    on_terminal summary "$root/data/recorded/demo.sqlite" | alike > said
     # shellcheck disable=SC2016 # backticks are Markdown's
     sed -n '/^```text/,/^```$/p' "$root/README.md" | grep -v '^```\|^[.]*$\|^workbook:' | alike | are_said said
 }
@@ -153,7 +153,7 @@ on_terminal() {
 @test "docs/drill.md and docs/evidence.md show what the commands say" {
     rm drill.sqlite
     killed killed.sqlite
-    rejoin heal killed.sqlite > real
+    rejoin heal killed.sqlite > real 2>&1
 
     echo '{"*": {"build_type": "docker"}}' > "$sim/info"
     echo '{"shop": ["n1", "n2"], "logs": ["n2", "n3"]}' > "$sim/indices"
@@ -203,7 +203,7 @@ on_terminal() {
 @test "the drill of docs/rebuild.md shows the figures of its recording" {
     xz -dc "$root/tests/cases/recorded/rebuild.sqlite.xz" > rebuild.sqlite
     rejoin verify rebuild.sqlite
-    WIDTH=80 on_terminal summary rebuild.sqlite > real
+    on_terminal summary rebuild.sqlite > real
     sed -n '/^With n5 /,/^Passed/{ /./p }' "$root/docs/rebuild.md" | are_said real
 }
 
