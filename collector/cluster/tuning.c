@@ -43,6 +43,16 @@ static void add_delay(struct str *text, int64_t us)
 	str_addf(text, "%" PRId64 "ms", (int64_t)(us / US_PER_MS));
 }
 
+static void add_distinct_delays(struct str *text, const int64_t *sorted_us, size_t n)
+{
+	for (size_t i = 0; i < n; i++) {
+		if (i && sorted_us[i] == sorted_us[i - 1])
+			continue;
+		str_add(text, i ? ", " : "");
+		add_delay(text, sorted_us[i]);
+	}
+}
+
 bool tuning_read_delay(const json_t *index, int64_t *ret_us)
 {
 	static const struct setting delay = {.type = TYPE_TIME, .most = INT64_MAX};
@@ -76,11 +86,6 @@ char *tuning_list_delays(const json_t *state, bool *ret_is_set)
 	if (!delays_us.n)
 		vec_push(&delays_us, DEFAULT_DELAY_US);
 	vec_sort(&delays_us, vec_compare_int64);
-	for (size_t i = 0; i < delays_us.n; i++) {
-		if (i && delays_us.v[i] == delays_us.v[i - 1])
-			continue;
-		str_add(&text, i ? ", " : "");
-		add_delay(&text, delays_us.v[i]);
-	}
+	add_distinct_delays(&text, delays_us.v, delays_us.n);
 	return text.n <= LIMIT_TEXT_BYTES ? str_take(&text) : NULL;
 }
