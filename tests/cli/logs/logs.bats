@@ -289,6 +289,13 @@ one_election() {
     cat good.csv bad.csv | rejoin logs - | grep -F "'05.03.2026"
     run rejoin logs - < <(cat good.csv good.csv)
     [[ $status = 0 && $output != *skipped* ]]
+    # A plain log has its date in brackets.
+    for date in '05/01/2026 00:00:01,000' '05 Jan 2026 00:00:01,000' 2026-13-45T00:00:01,000; do
+        changed "$date" a '' b 6 > bad.log
+        run rejoin logs bad.log
+        [[ $status = 3 && $output == *"bad.log: skipped entries whose date cannot be read, such as '$date';"* ]]
+        changed 2026-01-01T00:00:00,000 a c '' 5 | cat - bad.log | rejoin logs - | tr -s '\n ' ' ' | grep -F "such as '$date'"
+    done
 }
 
 @test "several nodes: one election, and their clocks are only compared if asked" {
