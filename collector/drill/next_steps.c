@@ -72,11 +72,12 @@ static void add_command_to_error(const char *label, const char *command, struct 
 		err_add(err, &line);
 }
 
-void next_steps_add_to_error(const struct session *s, const struct setup_options *args,
+void next_steps_add_to_error(const struct drill *d, const struct setup_options *args,
 			     struct err *err)
 {
+	const struct session *s = &d->session;
 	mem_auto char *heal = command_for_recording("heal", args->db);
-	mem_auto char *resume = s->unhealed ? command_to_resume(args) : NULL;
+	mem_auto char *resume = s->unhealed && !d->is_study_over ? command_to_resume(args) : NULL;
 
 	if (s->kill_command.n)
 		add_command_to_error("Next", s->kill_command.s, err);

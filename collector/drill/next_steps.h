@@ -10,7 +10,7 @@ void next_steps_print(const struct drill *d, const struct setup_options *args, i
 
 /* Adds the commands to the error that has ended a run. Call it after the recording is closed,
  * so that the commands do not become part of the sealed error. */
-void next_steps_add_to_error(const struct session *s, const struct setup_options *args,
+void next_steps_add_to_error(const struct drill *d, const struct setup_options *args,
 			     struct err *err);
 /* Returns the command that writes a report whose name has this ending (".html"). It gives -o if
  * that file exists, or may_exist says so. The caller frees it. */

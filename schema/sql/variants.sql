@@ -31,15 +31,21 @@ WHERE p.session_id = ?1 AND p.action = 'vary';
 
 -- name: variants_maybe_in_force
 -- The last variant that session ?1 has set successfully, and those that it has attempted since.
-SELECT c.label AS label, max(p.done_us IS NOT NULL AND p.error IS NULL) AS has_worked
-FROM step p
-JOIN node n USING (node_id)
-JOIN cluster c USING (cluster_id)
-WHERE p.session_id = ?1 AND p.action IN ('try', 'apply')
-      AND p.step_id >= (SELECT coalesce(max(step_id), 0) FROM step
-                        WHERE session_id = ?1 AND action IN ('try', 'apply') AND done_us IS NOT NULL AND error IS NULL)
-GROUP BY c.label
-ORDER BY min(p.step_id);
+-- Without hooks.restore, a study restores the cluster by applying its first variant.
+WITH applied AS (
+    SELECT p.step_id, c.label, p.done_us IS NOT NULL AND p.error IS NULL AS has_worked
+    FROM step p
+    JOIN node n USING (node_id)
+    JOIN cluster c USING (cluster_id)
+    JOIN study s USING (study_id)
+    WHERE p.session_id = ?1
+          AND (p.action IN ('try', 'apply') OR p.action = 'restore' AND CASE WHEN json_valid(s.plan_json) THEN
+               json_extract(s.plan_json, '$.hooks.apply') IS NOT NULL AND json_extract(s.plan_json, '$.hooks.restore') IS NULL END))
+SELECT label, max(has_worked) AS has_worked
+FROM applied
+WHERE step_id >= (SELECT coalesce(max(step_id), 0) FROM applied WHERE has_worked)
+GROUP BY label
+ORDER BY min(step_id);
 
 -- name: last_found
 SELECT settings FROM cluster WHERE study_id = ?1 AND label = ?2 AND settings IS NOT NULL ORDER BY cluster_id DESC LIMIT 1;

@@ -100,7 +100,7 @@ END
 @test "a cluster that is not restored fails the study, but no node is said to be down" {
     check << 'END'
 file = study(sql=LEFT_OPEN)
-assert lead(file) == "The cluster was not restored, so a variant may still be in force"
+assert lead(file) == 'The cluster was not restored, so the variant "keep-alives" may still be in force'
 assert f"Next, restore the cluster: rejoin heal {file}" in text_of("summary", file)
 assert json.loads(rejoin("summary", file, "--format", "json"))["studies"][0]["verdict"] == "node_left_down"
 assert re.search(r"^rejoin_nodes_left_down.* 1$", rejoin("metrics", file), re.MULTILINE)
@@ -110,7 +110,7 @@ for report in reports(file):
     assert not re.search("n1 (was|may)|unknown state|not every node|runbook was", report)
 
 file = study(sql=LEFT_OPEN + "UPDATE step SET undone_us = NULL WHERE trial_id = 12;")
-assert re.fullmatch(r"n\d was left stopped, and the cluster was not restored", lead(file))
+assert re.fullmatch(r"n\d was left stopped, and the cluster was not restored, so the variant .* in force", lead(file))
 END
 }
 
