@@ -4,6 +4,7 @@
 #include "lib/format/json.h"
 #include "lib/str.h"
 #include "report/aggregate/factor.h"
+#include "report/model/incidents.h"
 #include "report/out/column.h"
 #include "report/out/interrupt.h"
 #include "schema/sql.h"
@@ -12,7 +13,8 @@
 const char *selection_metric_called(const char *words)
 {
 	for (enum metric m = 0; m < N_TRIAL_METRICS; m++)
-		if (strcasecmp(words, metric_words[m]) == 0 && metric_by_option(words) < 0)
+		if (strcasecmp(incident_words(words), metric_words[m]) == 0 &&
+		    metric_by_option(words) < 0)
 			return metric_names[m];
 	return NULL;
 }

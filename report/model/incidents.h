@@ -15,7 +15,7 @@
 /* Fills the incidents of the studies, which must have been loaded. */
 int incidents_load(struct model *model, struct store *store, struct err *err);
 
-/* Returns the name of a kind, or of an outcome, for people: "skipped polls". */
+/* Returns a name with underscores, such as a kind or an outcome, for people: "skipped polls". */
 const char *incident_words(const char *kind);
 /* Returns what the reference says about a kind, or NULL if it does not list it. */
 const char *incident_meaning(const char *kind);

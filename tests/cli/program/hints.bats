@@ -29,6 +29,8 @@ load ../common/files_common.bash
         rejoin summary "$recorded" --metric 'full recovery'
     refused 2 "--require: unknown metric 'Stable master'; did you mean 'lasting'?" \
         rejoin gate "$recorded" --require 'Stable master.max<5s'
+    refused 2 "--require: unknown metric 'stable_master'; did you mean 'lasting'?" \
+        rejoin gate "$recorded" --require 'stable_master.max<5s'
     rejoin help selection | grep -E '^  usable +failover: time from the fault until'
     [ "$(rejoin summary "$recorded" --metric failover,green)" = "$(rejoin summary "$recorded" --metric usable,redundancy)" ]
 }
