@@ -13,13 +13,13 @@ enum { SHORT_NAME = 26 }; /* longer ones are broken into lines */
 struct rows_axis rows_axis(double lo, double hi, double goal, bool is_log)
 {
 	bool is_cut = goal > 1.6 * hi;
-	struct rows_axis axis = {.x = {.from = lo < 0.45 * hi || lo >= hi ? 0 : lo,
-				       .to = hi,
-				       .length = is_cut ? CUT : 100},
+	struct rows_axis axis = {.x = {.to = hi, .length = is_cut ? CUT : 100},
 				 .goal = goal,
 				 .is_cut = is_cut,
 				 .unit = " s"};
 
+	lo = fmin(lo, goal);
+	axis.x.from = lo < 0.45 * hi || lo >= hi ? 0 : lo;
 	if (goal <= 1.6 * hi)
 		axis.x.to = fmax(hi, goal * 1.04);
 	if (is_log) {
