@@ -303,7 +303,7 @@ disk_of_n1() {
     echo '{"shop": ["n1", "n2"]}' > "$sim/indices"
     says 3 "!! $full*" # n3 has room, but may be of another tier
     echo '{"shop": ["n2", "n3"], "logs": ["n1"]}' > "$sim/indices"
-    says 0 " ! $full; *"
+    says 0 " ! $full; *" --set allow=unavailable_indices # n1 has only a primary
 }
 
 # bats test_tags=slow

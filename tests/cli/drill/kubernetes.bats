@@ -242,7 +242,7 @@ END
     code=0
     wait "$pid" || code=$?
     cat said
-    [ "$code" -eq 1 ]
+    [ "$code" -eq 3 ]
     [[ $(sqlite3 -readonly d.sqlite 'SELECT outcome, reason FROM trial') == "gate_failed|"*"pod logs/n3 is terminating"* ]]
     [ ! -e api.log ]
 }
@@ -300,7 +300,7 @@ END
     rm "$sim/held"
     wait "$pid"
     cat said
-    [ "$(cat said)" = $'waiting for n1\n'"session 1: node n1: the 'stop' step was undone" ]
+    output=$(cat said) heal_printed $'waiting for n1\n'"session 1: node n1: the 'stop' step was undone"
     [ "$(cat "$sim/pid-n1")" = 5001002 ]
     all_up
 }
