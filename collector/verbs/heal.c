@@ -48,13 +48,12 @@ static int run(const struct opt_verb *verb, int argc, char **argv, struct err *e
 		if (heal_sessions(loop, store, HEAL_ALL, &consent, &n_sessions, err) == 0 &&
 		    n_sessions == 0)
 			out_line("nothing to heal");
-		out_flush();
+		/* The nodes are healed even if nobody can read that, so this is only a warning. */
+		if (!out_flush())
+			log_warn("cannot write to standard output");
 		heal_print_new_hashes(store, NULL);
 		err->omits_usage = true; /* These errors are about the recording. */
 	}
-	/* The nodes are healed even if nobody can read that, so this is only a warning. */
-	if (!out_flush())
-		log_warn("cannot write to standard output");
 	store_close(store, err);
 	loop_close(loop);
 	vec_done(&consent.by_hand.nodes);
