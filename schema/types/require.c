@@ -23,6 +23,11 @@ static const char *const gate_count_names[N_GATE_COUNTS + 1] = {
 	[GATE_FAILED_CHECKS] = "failed_checks",
 };
 
+bool requirement_is_count_name(const char *word)
+{
+	return str_find(gate_count_names, word) >= 0;
+}
+
 struct requirement_reader {
 	const char *text, *at;
 	char *word; /* the word read last */

@@ -35,6 +35,15 @@ load ../common/files_common.bash
     [ "$(rejoin summary "$recorded" --metric failover,green)" = "$(rejoin summary "$recorded" --metric usable,redundancy)" ]
 }
 
+@test "a count is not mistaken for the time that reports call by the same words" {
+    local count
+    for count in slow_searches partial_searches failed_searches failed_checks failed_checks.queue; do
+        run rejoin gate "$recorded" --require "$count=0"
+        [ "$status" -eq 6 ]
+    done
+    refused 2 "expected <, <=, >, >= or =" rejoin gate "$recorded" --require slow_searches
+}
+
 @test "the help that an error names has what the error promises" {
     for wanted in metric=usable from=process_gone by=fault; do
         refused 2 "'rejoin help " rejoin summary "$recorded" "--${wanted%=*}" weather
