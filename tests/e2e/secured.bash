@@ -1,6 +1,6 @@
 # A secured node of Elasticsearch: TLS, and a user who has the roles that docs/drill.md gives to paste. SERVICE_TLS is the folder of
 # ca.pem, node.pem and node.key; SERVICE_USER and SERVICE_PASSWORD are the user's. With the same password, the user
-# narrow has only the first of these roles, and the user reader only the privilege monitor.
+# narrow has only the first of these roles, reader has only the privilege monitor, and owner may do anything.
 # If the folder has transport.pem and transport.key, the nodes use these among themselves.
 # shellcheck shell=bash
 
@@ -67,8 +67,9 @@ for name, role in [*roles, ("reader", """{"cluster": ["monitor"]}""")]:
     if [[ ! -e $users/users ]]; then
         env -i PATH="$PATH" HOME="$users" ES_PATH_CONF="$config" ES_JAVA_HOME="$4" \
             "$3/bin/elasticsearch-users" useradd "$SERVICE_USER" -p "$SERVICE_PASSWORD" -r rejoin
-        sed -i "/^$SERVICE_USER:/{ p; s/^[^:]*/narrow/p; s/^[^:]*/reader/ }" "$config/users"
-        printf '%s\n' "rejoin:$SERVICE_USER,narrow" "rejoin_more:$SERVICE_USER" reader:reader > "$config/users_roles"
+        sed -i "/^$SERVICE_USER:/{ p; s/^[^:]*/narrow/p; s/^[^:]*/owner/p; s/^[^:]*/reader/ }" "$config/users"
+        printf '%s\n' "rejoin:$SERVICE_USER,narrow" "rejoin_more:$SERVICE_USER" reader:reader superuser:owner \
+            > "$config/users_roles"
         cp "$config/users" "$config/users_roles" "$users"
     fi
     cp "$users/users" "$users/users_roles" "$config"
