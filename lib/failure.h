@@ -6,8 +6,6 @@
 #ifndef REJOIN_LIB_FAILURE_H
 #define REJOIN_LIB_FAILURE_H
 
-#include <stdbool.h>
-
 enum failure_cause {
 	FAILURE_NONE, /* Nothing failed, or the cause is none of the following. */
 

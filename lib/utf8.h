@@ -2,7 +2,6 @@
 #ifndef REJOIN_LIB_UTF8_H
 #define REJOIN_LIB_UTF8_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

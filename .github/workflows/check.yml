@@ -14,7 +14,7 @@ jobs:
     timeout-minutes: ${{ inputs.all && 240 || 90 }}
     # The linters' findings depend on their versions. Some tests mount disks and start a Docker engine, and need an init
     # that reaps the nodes.
-    container: {image: "debian:12", options: --privileged --init}
+    container: {image: "python:3.15-slim-bookworm", options: --privileged --init}
     steps:
       - run: apt-get update && apt-get install -y git make zstd ca-certificates
       - uses: actions/checkout@v6

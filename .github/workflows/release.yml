@@ -13,7 +13,7 @@ jobs:
       matrix: {runner: [ubuntu-24.04, ubuntu-24.04-arm]}
     runs-on: ${{ matrix.runner }}
     # The .deb is for this Debian only: later ones have another libxlsxwriter. The Docker engine needs the privileges.
-    container: {image: "debian:12", options: --privileged}
+    container: {image: "python:3.15-slim-bookworm", options: --privileged}
     env:
       DOCKER_HOST: unix:///run/release.sock
     steps:

@@ -286,6 +286,7 @@ static void read_indices(struct allocation *allocation, struct allocation_respon
 			index.copies.v = copy;
 			vec_push(&allocation->indices, index);
 		}
+		/* NOLINTNEXTLINE(*NullDereference): the first copy has added an index */
 		allocation->indices.v[allocation->indices.n - 1].copies.n++;
 		allocation->index_of_copy[copy - storage->copies.v] = allocation->indices.n - 1;
 		json_object_update(allocation->nodes[copy->node].filters,

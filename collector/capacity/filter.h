@@ -6,7 +6,6 @@
 #define REJOIN_COLLECTOR_CAPACITY_FILTER_H
 
 #include <jansson.h>
-#include <stdbool.h>
 
 /* Returns the attribute that a rule filters on, or NULL if the rule is not a filter. */
 const char *filter_attribute(const char *rule, const char *patterns);

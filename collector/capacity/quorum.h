@@ -3,7 +3,6 @@
 #define REJOIN_COLLECTOR_CAPACITY_QUORUM_H
 
 #include <jansson.h>
-#include <stdbool.h>
 
 enum quorum {
 	QUORUM_KEPT,

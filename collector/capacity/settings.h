@@ -8,7 +8,6 @@
 
 #include "lib/vec.h"
 #include <jansson.h>
-#include <stdbool.h>
 
 /* Adds the settings in `tree` to `flat` as texts, such as {"require.box": "hot,warm"}. It takes
  * only those whose names begin with `prefix`, and removes that prefix. */

@@ -6,7 +6,6 @@
 #define REJOIN_COLLECTOR_CAPACITY_WATERMARK_H
 
 #include <jansson.h>
-#include <stdbool.h>
 
 struct watermark {
 	double free_bytes;	/* that must remain; -1: not known */

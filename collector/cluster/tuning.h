@@ -4,7 +4,6 @@
 #define REJOIN_COLLECTOR_CLUSTER_TUNING_H
 
 #include <jansson.h>
-#include <stdbool.h>
 #include <stdint.h>
 
 /* True if the forecast depends on this setting, or if it is one of recovery or allocation. Filters

@@ -5,7 +5,6 @@
 #ifndef REJOIN_COLLECTOR_DRIVER_RISK_H
 #define REJOIN_COLLECTOR_DRIVER_RISK_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 enum risk_kind {

@@ -3,7 +3,6 @@
 #define REJOIN_COLLECTOR_NODELOG_CSV_H
 
 #include "lib/str.h"
-#include <stdbool.h>
 #include <stddef.h>
 
 enum csv_column { CSV_TIME, CSV_LEVEL, CSV_LOGGER, CSV_NODE, CSV_MESSAGE, N_CSV_COLUMNS };

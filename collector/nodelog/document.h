@@ -4,7 +4,6 @@
 #define REJOIN_COLLECTOR_NODELOG_DOCUMENT_H
 
 #include "lib/str.h"
-#include <stdbool.h>
 #include <stddef.h>
 
 struct document {

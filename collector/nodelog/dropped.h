@@ -2,7 +2,6 @@
 #ifndef REJOIN_COLLECTOR_NODELOG_DROPPED_H
 #define REJOIN_COLLECTOR_NODELOG_DROPPED_H
 
-#include <stdbool.h>
 #include <stddef.h>
 
 /* A line or a JSON object is parsed in memory, which takes several times its size. */

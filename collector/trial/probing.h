@@ -14,7 +14,7 @@
  * false, after failing the trial, if no fault may follow. */
 bool probing_await_ready(struct trial *trial);
 /* True if the last answer of each required probe has passed. For trial_wait, too. */
-bool probing_required_pass(void *trial);
+bool probing_required_pass(void *arg);
 /* Call this just before each round of the fault, also in a trial without one. */
 void probing_note_fault(struct trial *trial);
 

@@ -3,7 +3,6 @@
 #define REJOIN_LIB_CRYPTO_CERT_H
 
 #include "lib/err.h"
-#include <stdbool.h>
 #include <stdint.h>
 
 /* Reads a PEM file. ret_end_utc_us is when the last of its certificates expires. ERR_ENV if the

@@ -3,7 +3,6 @@
 #define REJOIN_LIB_CRYPTO_HASH_H
 
 #include "lib/err.h"
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

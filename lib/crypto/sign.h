@@ -9,7 +9,6 @@
 
 #include "lib/err.h"
 #include "lib/vec.h"
-#include <stdbool.h>
 #include <stddef.h>
 
 #define SIGN_PUBLIC_SIZE 32

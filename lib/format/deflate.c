@@ -1,6 +1,5 @@
 #include "lib/format/deflate.h"
 #include "lib/mem.h"
-#include <stdbool.h>
 #include <stdlib.h>
 #include <zlib.h>
 

@@ -2,7 +2,6 @@
 #ifndef REJOIN_LIB_FORMAT_INSTANT_H
 #define REJOIN_LIB_FORMAT_INSTANT_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

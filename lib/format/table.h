@@ -7,7 +7,6 @@
 #include "lib/str.h"
 #include "lib/vec.h"
 #include <jansson.h>
-#include <stdbool.h>
 
 struct table {
 	VEC(char *) heads;

@@ -2,7 +2,6 @@
 #include "lib/mem.h"
 #include "lib/str.h"
 #include "lib/utf8.h"
-#include <stdbool.h>
 #include <string.h>
 #include <uniwidth.h>
 

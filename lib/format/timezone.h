@@ -5,7 +5,6 @@
 #ifndef REJOIN_LIB_FORMAT_TIMEZONE_H
 #define REJOIN_LIB_FORMAT_TIMEZONE_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 /* Takes the name of a time zone, such as "Europe/Berlin" or "UTC", or an offset, such as "+02:00".

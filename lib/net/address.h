@@ -6,7 +6,6 @@
 #ifndef REJOIN_LIB_NET_ADDRESS_H
 #define REJOIN_LIB_NET_ADDRESS_H
 
-#include <stdbool.h>
 #include <stddef.h>
 
 /* Returns what follows "://", or all of a text that has no scheme. */

@@ -6,7 +6,6 @@
 #define REJOIN_LIB_NET_AUTH_H
 
 #include "lib/err.h"
-#include <stdbool.h>
 
 /* Names the place of a secret, never the secret itself. At most one of the six places is set, the
  * others are NULL. user goes with a password. */

@@ -8,7 +8,6 @@
 
 #include "lib/err.h"
 #include "lib/net/loop.h"
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

@@ -6,7 +6,6 @@
 #define REJOIN_LIB_NET_LOOP_H
 
 #include "lib/err.h"
-#include <stdbool.h>
 #include <stdint.h>
 #include <sys/types.h>
 

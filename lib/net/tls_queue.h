@@ -10,7 +10,6 @@
 #define REJOIN_LIB_NET_TLS_QUEUE_H
 
 #include "lib/net/loop.h"
-#include <stdbool.h>
 
 enum tls_state {
 	TLS_IDLE,      /* It needs no handshake now, or does not know yet. */

@@ -4,7 +4,6 @@
 
 #include "lib/cli/access.h"
 #include "lib/err.h"
-#include <stdbool.h>
 #include <stdint.h>
 
 struct client_access {

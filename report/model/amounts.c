@@ -1,7 +1,7 @@
 #include "report/model/model.h"
 #include "schema/sql.h"
 
-_Static_assert((int)REPORT_AMOUNTS_HAS_SHARDS == (int)N_AMOUNTS, "each amount has a column");
+static_assert((int)REPORT_AMOUNTS_HAS_SHARDS == (int)N_AMOUNTS, "each amount has a column");
 
 int amounts_load(struct model *model, struct store *store, struct err *err)
 {

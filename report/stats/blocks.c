@@ -4,7 +4,6 @@
 #include "report/stats/dist.h"
 #include "report/stats/stats.h"
 #include <math.h>
-#include <stdbool.h>
 #include <stdlib.h>
 #include <string.h>
 

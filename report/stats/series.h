@@ -8,7 +8,6 @@
 #ifndef REJOIN_REPORT_STATS_SERIES_H
 #define REJOIN_REPORT_STATS_SERIES_H
 
-#include <stdbool.h>
 #include <stddef.h>
 
 /* There are 5 batches, or more if each can still have 60 values. Each needs at least 2. */

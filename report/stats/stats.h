@@ -8,7 +8,6 @@
 #define REJOIN_REPORT_STATS_STATS_H
 
 #include "schema/types/figure.h"
-#include <stdbool.h>
 #include <stddef.h>
 
 /* Below this many trials, reports list the times and claim no quantile, interval or difference. */

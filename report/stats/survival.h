@@ -7,7 +7,6 @@
 #ifndef REJOIN_REPORT_STATS_SURVIVAL_H
 #define REJOIN_REPORT_STATS_SURVIVAL_H
 
-#include <stdbool.h>
 #include <stddef.h>
 
 struct stats_time {

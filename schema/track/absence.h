@@ -2,7 +2,6 @@
 #ifndef REJOIN_SCHEMA_TRACK_ABSENCE_H
 #define REJOIN_SCHEMA_TRACK_ABSENCE_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 /* After a short partition, real masters remove a survivor and take it back within a second. That is

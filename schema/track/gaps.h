@@ -12,7 +12,6 @@
 
 #include "lib/vec.h"
 #include "schema/types/interval.h"
-#include <stdbool.h>
 
 #define MASTER_LASTS_US INT64_C(2000000)
 

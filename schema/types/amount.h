@@ -3,8 +3,6 @@
 #ifndef REJOIN_SCHEMA_TYPES_AMOUNT_H
 #define REJOIN_SCHEMA_TYPES_AMOUNT_H
 
-#include <stdbool.h>
-
 /* A row has: id; the name in SQL and JSON; the head of its column in reports; and whether it
  * counts bytes. */
 /* clang-format off */

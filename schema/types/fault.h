@@ -6,7 +6,6 @@
 #define REJOIN_SCHEMA_TYPES_FAULT_H
 
 #include "schema/types/rows.h"
-#include <stdbool.h>
 
 enum action {
 	ACTION_START,

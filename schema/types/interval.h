@@ -4,7 +4,6 @@
 #define REJOIN_SCHEMA_TYPES_INTERVAL_H
 
 #include "lib/vec.h"
-#include <stdbool.h>
 #include <stdint.h>
 
 #define TRACK_MAX_NODES 128

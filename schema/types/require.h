@@ -16,7 +16,6 @@
 #include "lib/err.h"
 #include "schema/types/figure.h"
 #include "schema/types/metric.h"
-#include <stdbool.h>
 
 #define REQUIRE_CONFIDENCE 0.95
 

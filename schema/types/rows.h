@@ -6,7 +6,6 @@
 #include "schema/types/interval.h"
 #include "schema/types/version.h"
 #include "schema/types/words.h"
-#include <stdbool.h>
 #include <stddef.h>
 
 struct snapshot;

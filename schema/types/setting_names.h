@@ -6,7 +6,6 @@
 #ifndef REJOIN_SCHEMA_TYPES_SETTING_NAMES_H
 #define REJOIN_SCHEMA_TYPES_SETTING_NAMES_H
 
-#include <stdbool.h>
 #include <stddef.h>
 
 /* Only the first node has this row. It lists the indices' distinct values: "0ms, 1m". */

@@ -5,8 +5,6 @@
 #ifndef REJOIN_SCHEMA_TYPES_WORDS_H
 #define REJOIN_SCHEMA_TYPES_WORDS_H
 
-#include <stdbool.h>
-
 /* What became of a trial: column outcome of table trial. */
 #define OUTCOMES(ROW)                                                                              \
 	ROW(RECOVERED, "recovered")                                                                \

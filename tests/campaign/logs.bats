@@ -7,7 +7,7 @@
     for file in "$root"/data/studies/*/recordings/*.sqlite.xz "$root"/{data/recorded,tests/released}/*.sqlite; do
         name=$(basename "$file" .xz)
         xz -dcf "$file" > "$name"
-        /usr/bin/python3 "$root/tests/cli/logs/logs_recorded.py" "$name" 0 --parts >> checked || wrong=1
+        python3 "$root/tests/cli/logs/logs_recorded.py" "$name" 0 --parts >> checked || wrong=1
         rm "$name"
         n=$((n + 1))
     done
@@ -18,5 +18,5 @@
 }
 
 @test "no answer contradicts 1,000 simulated clusters" {
-    /usr/bin/python3 "$BATS_TEST_DIRNAME/../cli/logs/logs_simulated.py" 1 1000
+    python3 "$BATS_TEST_DIRNAME/../cli/logs/logs_simulated.py" 1 1000
 }

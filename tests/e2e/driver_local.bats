@@ -12,7 +12,8 @@ setup_file() {
     local objects
     # by their sources: a file that was removed may have left its object
     mapfile -t objects < <(find collector schema lib -name '*.c' | sed "s|^|$BIN/obj/|; s|c$|o|")
-    "${CC:-cc}" -std=gnu11 -D_GNU_SOURCE -I. -o "$DRIVE" tests/e2e/driver_local.c "${objects[@]}" "$BIN"/obj/gen/{sql,doc,plan_doc}.o \
+    "${CC:-$(.ci/libraries compiler)}" -std=gnu23 -D_GNU_SOURCE -I. -o "$DRIVE" tests/e2e/driver_local.c \
+        "${objects[@]}" "$BIN"/obj/gen/{sql,doc,plan_doc}.o \
         -larchive -lcurl -ljansson -lsqlite3 -lyaml -lssl -lcrypto -lz -lunistring -lm
 }
 

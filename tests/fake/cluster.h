@@ -10,7 +10,6 @@
 #include "lib/vec.h"
 #include "tests/fake/docs.h"
 #include <jansson.h>
-#include <stdbool.h>
 #include <stdint.h>
 
 enum ask { ASK_STATE, ASK_HEALTH, ASK_NODE, N_ASKS };

@@ -16,7 +16,7 @@ struct header { /* of tar */
 	char name[NAME_BYTES], mode[8], uid[8], gid[8], size[12], mtime[12], sum[8], type,
 		link[NAME_BYTES], magic[MAGIC_BYTES], rest[247];
 };
-_Static_assert(sizeof(struct header) == BLOCK, "a header of tar is one block");
+static_assert(sizeof(struct header) == BLOCK, "a header of tar is one block");
 
 static struct staged work;
 

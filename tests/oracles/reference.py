@@ -49,14 +49,6 @@ def figures(args, arrays):
     return out + [mean, sd] + [out[1] - 1.5 * iqr, out[3] + 1.5 * iqr, out[1] - 3 * iqr, out[3] + 3 * iqr]
 
 
-def equal_tails(n, p, confidence, b, tail):
-    if hasattr(stats, "quantile_test"):  # SciPy 1.11; Debian 12 has 1.10
-        ci = stats.quantile_test(np.arange(1, n + 1), p=p).confidence_interval(confidence)
-        return ci.low, ci.high
-    lo, hi = b.ppf(tail), b.isf(tail) + 1
-    return lo if lo >= 1 else NAN, hi if hi <= n else NAN
-
-
 def interval(args, arrays):
     n_censored, p, confidence = int(args[0]), args[1], args[2]
     observed = np.sort(arrays[0])
@@ -65,7 +57,7 @@ def interval(args, arrays):
     if n < needs:
         return [0, 0, None, needs, NAN, NAN]
     tail, b = (1 - confidence) / 2, stats.binom(n, p)
-    lo, hi = equal_tails(n, p, confidence, b, tail)
+    lo, hi = stats.quantile_test(np.arange(1, n + 1), p=p).confidence_interval(confidence)
     if math.isnan(lo):
         lo, rest = 1, 2 * tail - b.cdf(0)
         hi = next(u for u in range(1, n + 1) if b.sf(u - 1) <= rest)

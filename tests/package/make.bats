@@ -6,6 +6,7 @@ setup() {
     # The machine's programs, so that a test can take one away or replace it.
     mkdir "$BATS_TEST_TMPDIR/bin"
     ln -s /usr/bin/* "$BATS_TEST_TMPDIR/bin"
+    ln -sf "$(type -P gcc)" "$BATS_TEST_TMPDIR/bin"
     rm -f "$BATS_TEST_TMPDIR"/bin/{scdoc,sudo,apt-get}
     PATH=$BATS_TEST_TMPDIR/bin
 }

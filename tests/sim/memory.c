@@ -20,7 +20,7 @@ struct block {
 
 static char *heap;
 static atomic_size_t used_bytes;
-static _Thread_local struct block *free_blocks[N_SMALL_CLASSES + N_LARGE_CLASSES];
+static thread_local struct block *free_blocks[N_SMALL_CLASSES + N_LARGE_CLASSES];
 
 static size_t round_up(size_t n, size_t step)
 {

@@ -7,7 +7,6 @@
 #ifndef REJOIN_TESTS_SIM_ROUTING_H
 #define REJOIN_TESTS_SIM_ROUTING_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 enum { MAX_ROUTED_NODES = 32, MAX_INDICES = 64, MAX_SHARDS = 2048, MAX_RECOVERIES = 512 };

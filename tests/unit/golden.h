@@ -2,7 +2,6 @@
 #ifndef REJOIN_TESTS_GOLDEN_H
 #define REJOIN_TESTS_GOLDEN_H
 
-#include <stdbool.h>
 #include <stddef.h>
 
 struct golden_field {

@@ -4,7 +4,6 @@
 #define REJOIN_COLLECTOR_CLUSTER_API_CONTAINER_H
 
 #include <jansson.h>
-#include <stdbool.h>
 
 /* Asks for the control group of each node. */
 #define CONTAINER_GROUPS_PATH                                                                      \

@@ -98,6 +98,7 @@ static int64_t time_to_next_turn_us(const struct pacer *pacer)
 	/* A plan that polls faster than usual asks for narrower intervals, at a higher cost. */
 	if (pacer->period_us < USUAL_PERIOD_US)
 		turn_us = turn_us * pacer->period_us / USUAL_PERIOD_US;
+	/* NOLINTNEXTLINE(*DivideZero): there are turns only if some nodes are not key nodes */
 	return track_max(turn_us, pacer->period_us / n_turns);
 }
 

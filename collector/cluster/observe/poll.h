@@ -10,7 +10,6 @@
 #include "lib/net/http.h"
 #include "lib/net/loop.h"
 #include "schema/sql.h"
-#include <stdbool.h>
 #include <stdint.h>
 
 struct poll;

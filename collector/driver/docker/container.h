@@ -5,7 +5,6 @@
 #include "collector/plan/plan.h"
 #include "lib/vec.h"
 #include <jansson.h>
-#include <stdbool.h>
 #include <stdint.h>
 
 /* A port of the engine's machine that leads into the container. */

@@ -3,7 +3,6 @@
 #define REJOIN_COLLECTOR_DRIVER_LOCAL_HOME_H
 
 #include "lib/err.h"
-#include <stdbool.h>
 
 struct product {
 	const char *name;    /* "Elasticsearch" */

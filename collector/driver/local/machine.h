@@ -3,7 +3,6 @@
 #define REJOIN_COLLECTOR_DRIVER_LOCAL_MACHINE_H
 
 #include "lib/err.h"
-#include <stdbool.h>
 #include <stdint.h>
 #include <sys/types.h>
 

@@ -4,7 +4,6 @@
 #define REJOIN_COLLECTOR_INSPECT_DISCOVER_PROCESSES_H
 
 #include "lib/vec.h"
-#include <stdbool.h>
 #include <stdint.h>
 
 /* It needs no privileges, and reads no command line, which may contain a secret. grep exits with 2

@@ -5,7 +5,6 @@
 #define REJOIN_COLLECTOR_INSPECT_FORECAST_MODEL_H
 
 #include "lib/vec.h"
-#include <stdbool.h>
 #include <stdint.h>
 
 enum model_loss {

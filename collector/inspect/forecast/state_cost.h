@@ -3,7 +3,6 @@
 #ifndef REJOIN_COLLECTOR_INSPECT_FORECAST_STATE_COST_H
 #define REJOIN_COLLECTOR_INSPECT_FORECAST_STATE_COST_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 /* Where the study ends. Each of its indices had one primary shard. */

@@ -7,7 +7,6 @@
 #include "lib/err.h"
 #include "lib/vec.h"
 #include <jansson.h>
-#include <stdbool.h>
 
 struct tree_item {
 	const char *key; /* NULL in a list */

@@ -8,7 +8,6 @@
 
 #include "lib/clock.h"
 #include "lib/vec.h"
-#include <stdbool.h>
 #include <stdint.h>
 
 /* Why a node lost its master, or left; sorted by how much they say, the least first. What lies

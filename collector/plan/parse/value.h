@@ -4,7 +4,6 @@
 #define REJOIN_COLLECTOR_PLAN_PARSE_VALUE_H
 
 #include "lib/str.h"
-#include <stdbool.h>
 #include <stdint.h>
 
 /* Decimal digits with an optional minus. Leading zeros are refused, because some YAML readers take

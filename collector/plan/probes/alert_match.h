@@ -10,7 +10,6 @@
 #define REJOIN_COLLECTOR_PLAN_PROBES_ALERT_MATCH_H
 
 #include "lib/err.h"
-#include <stdbool.h>
 #include <stddef.h>
 
 #define ALERT_NAME_LABEL "alertname"

@@ -9,7 +9,6 @@
 #define REJOIN_COLLECTOR_SAFETY_HEAL_TRUST_H
 
 #include "lib/err.h"
-#include <stdbool.h>
 
 struct trust_entry {
 	const char *study_uuid, *plan_json;

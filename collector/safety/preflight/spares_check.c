@@ -47,14 +47,14 @@ static int count_in_zone(const struct plan *plan, const struct layout *layout, c
 static const char *choose_next(const struct plan *plan, const struct layout *layout)
 {
 	const char *best = NULL;
-	int most = -1;
+	int most = 0;
 
 	vec_for (host, &plan_found_cluster(plan)->hosts) {
 		int n = count_in_zone(plan, layout, host->name);
 
 		if (!is_dedicated(host) || plan_spare_rank(plan, host->name) >= 0)
 			continue;
-		if (n > most || (n == most && strverscmp(host->name, best) > 0)) {
+		if (!best || n > most || (n == most && strverscmp(host->name, best) > 0)) {
 			best = host->name;
 			most = n;
 		}

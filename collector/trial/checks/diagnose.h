@@ -6,7 +6,6 @@
 #define REJOIN_COLLECTOR_TRIAL_CHECKS_DIAGNOSE_H
 
 #include "lib/str.h"
-#include <stdbool.h>
 
 enum diagnosis {
 	DIAGNOSIS_NONE,		 /* no known cause */

@@ -10,7 +10,6 @@
 #define REJOIN_REPORT_RENDER_PAGE_SVG_H
 
 #include "lib/str.h"
-#include <stdbool.h>
 #include <stddef.h>
 
 enum { SVG_WIDTH = 400, SVG_MAX_TICKS = 16 };

@@ -18,7 +18,7 @@ told() {
     cat out
     sed -n '/^during the drill$/,/^$/p' out | sed '1d;$d' | messages | diff expected -
     tail -n1 out | grep '^ready: '
-    NO_COLOR=1 TERM=xterm /usr/bin/python3 "$BATS_TEST_DIRNAME/../common/on_pty.py" --answer no 400 \
+    NO_COLOR=1 TERM=xterm python3 "$BATS_TEST_DIRNAME/../common/on_pty.py" --answer no 400 \
         "$(command -v rejoin)" run "$sim/plan.yml" --db d.sqlite "${@:2}" > said || true
     cat said
     sed 's/\r\x1b\[K//g; s/\r$//' said | sed -n '/^During the drill:$/,/^[NT]/p' | sed '1d;$d' | messages | diff expected -

@@ -1,4 +1,4 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 """Interrupts simulated drills at every stage, and checks their verdicts after a repair, heal and --resume.
 
     interruptions.py [WORDS...]

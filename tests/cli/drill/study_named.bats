@@ -107,7 +107,7 @@ recorded_hook() { sqlite3 s.sqlite "SELECT json_extract(plan_json, '\$.hooks.$1'
         rm -f new.yml
         DOCKER_HOST=unix://$PWD/none rejoin init "$(url)" -o new.yml --set cluster.driver=command --set 'factors.variant=[a, b]' \
             --set "hooks.apply=$typed"
-        yaml=$(/usr/bin/python3 -c 'import yaml; print(yaml.safe_load(open("new.yml"))["hooks"]["apply"])')
+        yaml=$(python3 -c 'import yaml; print(yaml.safe_load(open("new.yml"))["hooks"]["apply"])')
         [ "$yaml" = "$typed" ]
     done
 }

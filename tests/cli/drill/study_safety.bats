@@ -383,7 +383,7 @@ END
     [ "$status" -eq 5 ]
     rm restoring
     export XDG_STATE_HOME=$PWD/elsewhere
-    run -5 /usr/bin/python3 "$BATS_TEST_DIRNAME/../common/on_pty.py" --answer no 400 rejoin heal s.sqlite
+    run -5 python3 "$BATS_TEST_DIRNAME/../common/on_pty.py" --answer no 400 rejoin heal s.sqlite
     [[ $output == *hooks.restore*'touch restoring; false'* ]]
     [ ! -e restoring ]
 }

@@ -9,7 +9,7 @@ load evidence_common.bash
 # A drill that missed its objective, with a sign-off.
 setup_file() {
     export root PYTHON
-    : "${PYTHON:=$(python3 -c 'import sys; print(sys.executable)')}"
+    : "${PYTHON:=/usr/bin/python3}" # Auditors use their system's Python, which is older than that of the tests.
     root=$(realpath "$BATS_TEST_DIRNAME/../../..")
     cd "$BATS_FILE_TMPDIR" || return 1
     cp "$root/tests/released/1.5.0.sqlite" drill.sqlite

@@ -16,7 +16,7 @@ outages() {
 @test "every layout gives the same election" {
     local file n=0
     mkdir layouts
-    /usr/bin/python3 "$BATS_TEST_DIRNAME/logs_layouts.py" layouts
+    python3 "$BATS_TEST_DIRNAME/logs_layouts.py" layouts
     zstd -q layouts/plain.log
     for file in layouts/*; do
         run rejoin logs --timezone UTC --format csv "$file"
@@ -80,7 +80,7 @@ outages() {
     mkdir in
     for i in 1 2 3; do changed "2026-01-0${i}T00:00:00,000" a b '' "$i"; changed "2026-01-0${i}T00:00:01,000" a '' c "$((i + 1))"; done > all
     head -2 all > in/a.log; sed -n 3,4p all > in/Büro.log; tail -2 all > in/z.log
-    /usr/bin/python3 - << 'END'
+    python3 - << 'END'
 import random, tarfile, zipfile
 names = ["in/a.log", "in/Büro.log", "in/z.log"]
 with zipfile.ZipFile("l.zip", "w") as z, tarfile.open("l.tgz", "w:gz") as t, tarfile.open("l.tar", "w") as plain:
@@ -801,11 +801,11 @@ one_election() {
 }
 
 @test "the logs of a recorded drill tell what the polls saw" {
-    /usr/bin/python3 "$BATS_TEST_DIRNAME/logs_recorded.py" "$BATS_TEST_DIRNAME/../../cases/recorded/demo.sqlite" 10 --trials 5
+    python3 "$BATS_TEST_DIRNAME/logs_recorded.py" "$BATS_TEST_DIRNAME/../../cases/recorded/demo.sqlite" 10 --trials 5
 }
 
 # bats test_tags=slow
 @test "so do those of a master that is paused, cut off or dead; tests/campaign has all recordings" {
     xz -dc "$BATS_TEST_DIRNAME/../../../data/studies/failures/recordings/silent-opensearch-3.sqlite.xz" > silent.sqlite
-    /usr/bin/python3 "$BATS_TEST_DIRNAME/logs_recorded.py" silent.sqlite 12 --trials 6
+    python3 "$BATS_TEST_DIRNAME/logs_recorded.py" silent.sqlite 12 --trials 6
 }

@@ -19,7 +19,7 @@ filler() { head -c "$1" /dev/zero | tr '\0' x; }
 
 # response N [INDENT]: a search response with the lines of a.log, and N hits of 1 MiB
 response() {
-    /usr/bin/python3 -c 'import json, sys
+    python3 -c 'import json, sys
 sources = [{"message": line.strip()} for line in open("a.log")] + [{"labels": "x" * 2**20}] * int(sys.argv[1])
 print(json.dumps({"hits": {"hits": [{"_source": each} for each in sources]}}, indent=sys.argv[2] or None))' "$1" "${2-}"
 }
@@ -149,7 +149,7 @@ is_dropped() {
 }
 
 @test "a tar file that ends with a zip file is read whole" {
-    /usr/bin/python3 -m zipfile -c quiet.zip quiet.log
+    python3 -m zipfile -c quiet.zip quiet.log
     tar -cf logs.tar a.log quiet.zip
     reads logs.tar
 }

@@ -135,5 +135,5 @@ stops() { # TIME NODE...
 }
 
 @test "no bound contradicts a simulated cluster, and outages that begin with a stop are found" {
-    /usr/bin/python3 "$BATS_TEST_DIRNAME/logs_simulated.py" 1 25
+    python3 "$BATS_TEST_DIRNAME/logs_simulated.py" 1 25
 }

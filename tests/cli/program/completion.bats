@@ -41,7 +41,7 @@ completes() {
 
 @test "levels are all that the recording has, and only these" {
     local drill=$BATS_TEST_TMPDIR/drill.sqlite
-    /usr/bin/python3 "$BATS_TEST_DIRNAME/../common/make-drill.py" "$drill" --sizes 3 --trials 1 --heap "$(seq -s, 1 20)"
+    python3 "$BATS_TEST_DIRNAME/../common/make-drill.py" "$drill" --sizes 3 --trials 1 --heap "$(seq -s, 1 20)"
     completes "$(seq -s ' ' 1 20)" summary "$drill" --where heap =
     completes "" summary "$drill" --where nonsense =
     completes "" summary "$BATS_TEST_DIRNAME/completion.bats" --where size =

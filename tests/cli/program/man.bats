@@ -52,7 +52,7 @@ example_commands() {
 }
 
 @test "the example of a plan is still YAML that means the same" {
-    /usr/bin/python3 - "$root/data/plans/README.md" rejoin-plan.5.txt << 'END'
+    python3 - "$root/data/plans/README.md" rejoin-plan.5.txt << 'END'
 import sys
 import textwrap
 import yaml

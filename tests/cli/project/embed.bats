@@ -15,7 +15,7 @@ setup() {
     printf '#include "sql.h"\n#include <stdio.h>\nint main(void)\n{\n
         fputs(sql_schema, stdout);\n
         fputs(sql_texts[SQL_ODD].text, stdout);\n}\n' > main.c
-    "${CC:-cc}" -std=gnu11 -Wall -Werror -o main main.c sql.c
+    "${CC:-$("$BATS_TEST_DIRNAME/../../../.ci/libraries" compiler)}" -std=gnu23 -Wall -Werror -o main main.c sql.c
     ./main > got
     { cat schema.sql; grep -v -e '^-- ' sql/a.sql; } | diff - got
 }

@@ -40,9 +40,9 @@ demo_is_refused() {
     [[ $(< "$root/README.md") == *"${lines[2]#  }"$'\n'"${lines[3]#  }"* ]]
 }
 
-@test "no package has the version of Java, clang or Python in its name" {
+@test "only the packages of clang have a version in their name" {
     mapfile -t groups < <(sed -n 's/^why\[\(.*\)\]=.*/\1/p' "$root/.ci/deps")
-    deps --list "${groups[@]}" > names
+    deps --list "${groups[@]}" | grep -v clang > names
     grep -x default-jre-headless names
     run -1 grep -E -- '-[0-9]+(-|$)|[0-9][.][0-9]' names
 }
@@ -55,6 +55,29 @@ demo_is_refused() {
     stand_in apt-get 'echo "E: Unable to locate package maven"; exit 100'
     run -1 deps run
     [[ $output == *"E: Unable to locate package maven"*"this system's equivalents: maven "* ]]
+}
+
+@test "clang 22 is installed and used only if there is no GCC 16" {
+    like_bare_debian
+    stand_in gcc 'echo 14'
+    deps build
+    grep ' clang-22' asked
+    [ "$(PATH=$PWD/bin "$root/.ci/libraries" compiler)" = clang-22 ]
+
+    rm asked
+    stand_in gcc 'echo 16.2.0'
+    deps build
+    run -1 grep clang asked
+    [ "$(PATH=$PWD/bin "$root/.ci/libraries" compiler)" = gcc ]
+}
+
+@test "without the Python of .python-version, the tests name it and install nothing" {
+    like_bare_debian
+    mkdir clone
+    cp -r "$root"/{.ci,.python-version} clone
+    root=$PWD/clone run -1 deps test
+    [[ $output == "The tests need Python $(< "$root/.python-version"),"* ]]
+    [ ! -e asked ]
 }
 
 @test "apt's locks are awaited for ten minutes in all, and that is said once" {
@@ -101,9 +124,12 @@ demo_is_refused() {
 }
 
 @test "a system without apt is told what is missing, and nothing once it has all" {
-    stand_in gcc true
+    stand_in gcc 'echo 14'
     stand_in unzip true
     stand_in pkg-config '[ "$2" != jansson ] && echo 99'
+    run -1 deps build
+    [[ $output == "missing to build: GCC 16 or clang-22"* ]]
+    stand_in gcc 'echo 16'
     run -1 deps build run
     [[ $output == "missing to build: jansson"$'\n'*libjansson-dev*"missing to run Elasticsearch: mvn java"$'\n'*"--target demo"* ]]
     stand_in pkg-config 'echo 99'

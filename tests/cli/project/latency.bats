@@ -11,7 +11,7 @@ setup() {
 
 # rows MILLISECONDS: the rows of both tables, for the recording in drill.sqlite
 rows() {
-    rejoin summary drill.sqlite --format json | /usr/bin/python3 -c 'import json, sys
+    rejoin summary drill.sqlite --format json | python3 -c 'import json, sys
 summary, head = json.load(sys.stdin), f"| {sys.argv[1]} ms"
 for line in sys.argv[2].split():
     size, median_terms, most_terms = line.split("|")
@@ -49,7 +49,7 @@ for set_up, line in zip(summary["answer"]["set_ups"][1:], sys.argv[3].split()):
     mkdir -p data/studies/latency
     cp "$study/run" data/studies/latency
     cat > drill << 'END'
-#!/usr/bin/python3
+#!/usr/bin/env python3
 import socket, subprocess, sys, time
 
 

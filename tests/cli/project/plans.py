@@ -42,7 +42,7 @@ def main():
     for name, sql in statements():
         try:
             scanned = list(repeated_scans(db, sql))
-        except (sqlite3.Error, sqlite3.Warning):  # Python 3.10 raises a Warning for several statements.
+        except sqlite3.Error:
             continue
         n_checked += bool(ONE_TRIAL.search(sql))
         wrong += [f"{name}: {alias}" for alias in scanned if name != BY_CLUSTER and (

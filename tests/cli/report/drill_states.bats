@@ -37,7 +37,7 @@ other_reports() {
     echo
     echo "\$ rejoin workbook drill.sqlite -o book.xlsx"
     rejoin workbook drill.sqlite -o book.xlsx > written
-    /usr/bin/python3 "$cli/report/shown.py" book.xlsx
+    python3 "$cli/report/shown.py" book.xlsx
 }
 
 # as_expected NAME [BASE]: of drill.sqlite. With BASE, the file has only the differences from that of BASE.

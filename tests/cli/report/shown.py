@@ -20,7 +20,7 @@ def page(path):
 
 
 def workbook(path):
-    import openpyxl  # only Debian's python3 has it
+    import openpyxl  # only the tests' Python has it
 
     book = openpyxl.load_workbook(path, read_only=True)
     print("sheets:", ", ".join(s.title for s in book if s.sheet_state == "visible"))

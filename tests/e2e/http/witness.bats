@@ -23,7 +23,7 @@ master_number() { get '/_cat/master?h=node' | tr -dc 0-9; }
 client_agrees() {
     local survivor=$(($(master_number) % 3 + 1)) result
     service_plan "$1"
-    /usr/bin/python3 "$BATS_TEST_DIRNAME/../witness.py" "http://127.0.0.1:$((FIRST_PORT + survivor))" \
+    python3 "$BATS_TEST_DIRNAME/../witness.py" "http://127.0.0.1:$((FIRST_PORT + survivor))" \
         rejoin run plan.yml --yes --db drill.sqlite --set probe.usable=true "${@:2}" > updates.json
     result=$(sql drill.sqlite "$STALL")
     echo "# $result" >&3

@@ -1,6 +1,5 @@
 #include "lib/clock.h"
 #include "tests/unit/unit.h"
-#include <stdbool.h>
 
 static void utc_text(void **state)
 {

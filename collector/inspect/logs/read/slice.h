@@ -3,7 +3,6 @@
 #define REJOIN_COLLECTOR_INSPECT_LOGS_READ_SLICE_H
 
 #include "collector/nodelog/events.h"
-#include <stdbool.h>
 
 bool slice_has(struct log_slice slice, const char *what);
 bool slice_starts(struct log_slice slice, const char *what);

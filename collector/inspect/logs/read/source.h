@@ -6,7 +6,6 @@
 #define REJOIN_COLLECTOR_INSPECT_LOGS_READ_SOURCE_H
 
 #include "lib/str.h"
-#include <stdbool.h>
 
 struct archive;
 

@@ -1,7 +1,6 @@
 /* The search of Wu and Manber: it looks at two characters, and skips as far as no word can be. Each
  * step has to wait for the one before, so the text is searched in several places in turns. */
 #include "collector/inspect/logs/read/words.h"
-#include <stdbool.h>
 #include <string.h>
 
 enum { LANES = 4, LANE_BYTES = 8192, HEAD_BYTES = 4 };

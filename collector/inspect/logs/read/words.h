@@ -2,7 +2,6 @@
 #ifndef REJOIN_COLLECTOR_INSPECT_LOGS_READ_WORDS_H
 #define REJOIN_COLLECTOR_INSPECT_LOGS_READ_WORDS_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

@@ -1,6 +1,5 @@
 #include "collector/plan/schedule.h"
 #include "tests/unit/unit.h"
-#include <stdbool.h>
 
 /* Three clusters with two arms each. */
 static struct plan_arm arms[] = {{.cluster = 0}, {.cluster = 0}, {.cluster = 1},
