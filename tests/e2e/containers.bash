@@ -82,8 +82,6 @@ container_run() {
     docker run -d --name "$name" --network "${LAB_NETWORK:-host}" "${options[@]}" rejoin-empty "${@:2}" > /dev/null
 }
 
-java_home() { dirname "$(dirname "$(readlink -f "$(command -v java)")")"; }
-
 # node_folder_make FOLDER: with all but elasticsearch.yml
 node_folder_make() {
     mkdir -p "$1"/{config,data,logs,tmp}

@@ -6,11 +6,17 @@
 
 enum { CLAIMED_FILES = 65536 };
 
-int getrlimit(__rlimit_resource_t resource, struct rlimit *limit)
+int getrlimit64(__rlimit_resource_t resource, struct rlimit64 *limit)
 {
-	int code = prlimit(0, resource, NULL, limit);
+	int code = prlimit64(0, resource, NULL, limit);
 
 	if (code == 0 && resource == RLIMIT_NOFILE)
 		limit->rlim_cur = limit->rlim_max = CLAIMED_FILES;
 	return code;
+}
+
+/* Java 17 calls it by this name. On 64-bit systems, the two structs are alike. */
+int getrlimit(__rlimit_resource_t resource, struct rlimit *limit)
+{
+	return getrlimit64(resource, (struct rlimit64 *)limit);
 }

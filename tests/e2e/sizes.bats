@@ -31,7 +31,7 @@ END
     cp "$LAB/open_files.so" "$dir"
     chown -R 65534:65534 "$dir"
     container_run "$1" --user 65534:65534 -v "$HOME_8:/es:ro" -v "$dir:/node" -v "$dir/tmp:/tmp" -e PATH=/usr/bin:/bin \
-        -e "${prefix}_JAVA_HOME=$(java_home)" -e "${prefix}_PATH_CONF=/node/config" -e "${prefix}_TMPDIR=/tmp" \
+        -e "${prefix}_JAVA_HOME=$(java_home "$DIST")" -e "${prefix}_PATH_CONF=/node/config" -e "${prefix}_TMPDIR=/tmp" \
         -e CLI_JAVA_OPTS=-XX:TieredStopAtLevel=1 -e "node.name=$1" -e LD_PRELOAD=/node/open_files.so "${@:3}" -- "/es/bin/$PRODUCT"
 }
 
