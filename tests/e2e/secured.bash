@@ -14,7 +14,8 @@ sign() {
 
 # An authority and a node's certificate, in this folder.
 certificates() {
-    openssl req -x509 -newkey rsa:2048 -nodes -keyout ca.key -subj /CN=e2e-authority -days 2 -out ca.pem
+    openssl req -x509 -newkey rsa:2048 -nodes -keyout ca.key -subj /CN=e2e-authority -days 2 -out ca.pem \
+        -addext keyUsage=critical,keyCertSign
     touch index.txt
     cat > ca.cnf << 'END'
 [ca]
