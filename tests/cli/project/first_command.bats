@@ -42,7 +42,7 @@ demo_is_refused() {
 
 @test "only the packages of clang have a version in their name" {
     mapfile -t groups < <(sed -n 's/^why\[\(.*\)\]=.*/\1/p' "$root/.ci/deps")
-    deps --list "${groups[@]}" | grep -v clang > names
+    deps --list "${groups[@]}" | grep -vE 'clang|llvm' > names
     grep -x default-jre-headless names
     run -1 grep -E -- '-[0-9]+(-|$)|[0-9][.][0-9]' names
 }

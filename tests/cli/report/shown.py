@@ -25,9 +25,9 @@ def workbook(path):
     book = openpyxl.load_workbook(path, read_only=True)
     print("sheets:", ", ".join(s.title for s in book if s.sheet_state == "visible"))
     for row in book.worksheets[0].iter_rows():
-        cells = [str(c.value) for c in row if c.value is not None]
+        cells = [c for c in row if c.value is not None]
         if cells:
-            print(" | ".join(cell for cell in cells if not cell.startswith("=")))
+            print(" | ".join(str(c.value) for c in cells if c.data_type != "f"))
 
 
 (workbook if sys.argv[1].endswith(".xlsx") else page)(sys.argv[1])
