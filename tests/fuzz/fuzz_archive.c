@@ -10,11 +10,11 @@
 #include <unistd.h>
 #include <zlib.h>
 
-enum { BLOCK = 512, NAME_BYTES = 100, MAGIC_BYTES = 8 };
+enum { BLOCK = 512, NAME_BYTES = 100, MAGIC_BYTES = 6 };
 
 struct header { /* of tar */
 	char name[NAME_BYTES], mode[8], uid[8], gid[8], size[12], mtime[12], sum[8], type,
-		link[NAME_BYTES], magic[MAGIC_BYTES], rest[247];
+		link[NAME_BYTES], magic[MAGIC_BYTES], version[2], rest[247];
 };
 static_assert(sizeof(struct header) == BLOCK, "a header of tar is one block");
 
@@ -33,10 +33,8 @@ static void prepare(void)
 static void add_header(struct str *tar, char type, const char *name, size_t n_name,
 		       const char *content, size_t n)
 {
-	struct header h = {.mode = "0000600",
-			   .type = type,
-			   .magic = "ustar\0"
-				    "00"};
+	struct header h = {
+		.mode = "0000600", .type = type, .magic = "ustar", .version = {'0', '0'}};
 	const unsigned char *bytes = (const unsigned char *)&h;
 	unsigned sum = 0;
 
