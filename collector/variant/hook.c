@@ -1,6 +1,7 @@
 /* Runs hooks.apply and hooks.restore. A rolling restart that is cut off leaves a node down, so a
  * hook gets no signal from rejoin, and writes to a file instead of a pipe. While it runs, that file
  * is locked, which tells a later heal to wait. */
+#include "collector/cluster/locate.h"
 #include "collector/cluster/user_env.h"
 #include "collector/driver/subprocess.h"
 #include "collector/variant/impl.h"
@@ -18,6 +19,7 @@
 #include <unistd.h>
 
 #define LOOK_AGAIN_US (250 * US_PER_MS)
+#define LOCATE_AGAIN_US (2 * US_PER_S)
 /* The exit codes of a shell that could not run a command. dash has 2 for a missing script. */
 enum { EXIT_NO_SCRIPT = 2, EXIT_NOT_RUN = 126, EXIT_NOT_FOUND = 127 };
 
@@ -258,18 +260,25 @@ static bool has_ended_or_is_unwanted(void *arg)
 /* Returns false if the hook still runs after limits.apply. */
 static bool await_hook(const struct variation *v, const char *key, struct running_hook *hook)
 {
-	struct loop *loop = v->session->loop;
-	int64_t deadline_us = clock_us() + v->session->plan->limit.apply_us;
+	const struct session *s = v->session;
+	int64_t deadline_us = clock_us() + s->plan->limit.apply_us;
 
-	while (loop_wait(loop, has_ended_or_is_unwanted, hook, deadline_us, false) == LOOP_DONE) {
-		if (!hook->slot.call)
-			return true;
-		log_info("waiting for %s to finish, so that no node is left down; its output is in "
-			 "%s, and if it hangs, stop it with 'kill -- -%ld'",
-			 key, v->log, (long)subprocess_pid(hook->slot.call));
-		hook->n_requests_to_stop = loop_count_requests_to_stop(loop);
+	while (hook->slot.call && clock_us() < deadline_us) {
+		int64_t due_us = track_min(clock_us() + LOCATE_AGAIN_US, deadline_us);
+		enum loop_end end =
+			loop_wait(s->loop, has_ended_or_is_unwanted, hook, due_us, false);
+
+		if (end == LOOP_DEADLINE) {
+			/* The health polls must follow the pods that a rollout replaces. */
+			locate_nodes(s->plan, s->loop, s->http);
+		} else if (hook->slot.call) {
+			log_info("waiting for %s to finish, so that no node is left down; its "
+				 "output is in %s, and if it hangs, stop it with 'kill -- -%ld'",
+				 key, v->log, (long)subprocess_pid(hook->slot.call));
+			hook->n_requests_to_stop = loop_count_requests_to_stop(s->loop);
+		}
 	}
-	return false;
+	return !hook->slot.call;
 }
 
 static int leave_running(struct variation *v, struct application *application,

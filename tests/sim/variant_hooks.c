@@ -48,6 +48,12 @@ static bool is_whole(void)
 	       health_of_view(&sim->world.state) == MOMENT_GREEN;
 }
 
+/* It takes two restarts. By the last one, every container may have a new address. */
+static bool may_turn_red(int node)
+{
+	return sim->scenario.seed % 2 ? node == sim->scenario.n_nodes - 1 : node >= 1;
+}
+
 static void restart_node(int node)
 {
 	struct hook *hook = &sim->study.hook;
@@ -59,7 +65,7 @@ static void restart_node(int node)
 	sim->study.has_hook_restarted = true;
 	if (node == sim->scenario.n_nodes - 1)
 		sim->world.hosts[node].slow_life = hook->life + 1;
-	if (node == 1 && events_take(EVENT_HOOK_TURNS_RED))
+	if (may_turn_red(node) && events_take(EVENT_HOOK_TURNS_RED))
 		hook->red_until_us = sim->world.now_us + RED_US;
 	if (fails(HOOK_LEAVES_NODE_DOWN)) {
 		sim->world.hosts[node].is_left_down = true;
