@@ -270,6 +270,14 @@ static int fail_unplanned(const struct stop *stop, const char *what, struct err 
 	return err_set(err, ERR_ENV, "%s", what);
 }
 
+static void record_kill(const struct stop *stop)
+{
+	mem_auto char *detail = mem_printf("the spare %s did not exit in time, and was then killed",
+					   stop->spare->name);
+
+	journal_add_incident(stop->v, 0, INCIDENT_DID_NOT_STOP, detail);
+}
+
 /* A node can only be started again once it has ended, so no signal ends this wait. */
 static int await_exit(struct stop *stop, struct err *err)
 {
@@ -289,6 +297,9 @@ static int await_exit(struct stop *stop, struct err *err)
 		}
 		pause_and_count_downtime(stop);
 	}
+	if (has_end_been_reported(spare) &&
+	    (has_killed || s->driver->nodes.v[spare->node].stop_killed_us > stop->begun_us))
+		record_kill(stop);
 	return spare->stop_err.code ? err_set(err, ERR_ENV, "%s", spare->stop_err.text) : 0;
 }
 

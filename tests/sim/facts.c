@@ -333,11 +333,12 @@ static const struct falsehood {
 	 KILLED_BY_REJOIN " AND trial_id NOT IN (" REACHED_MAX_DOWNTIME ")"},
 	{RULE_FACTS_HOLD, COMMAND_TROUBLES,
 	 KILLED_BY_REJOIN " AND trial_id NOT IN (" OUTLASTED_LIMIT ")"},
-	/* The plans give Docker 10 s. */
+	/* The plans give Docker 10 s. The stop of a spare has no trial, nor has its incident. */
 	{RULE_FACTS_HOLD, 0,
 	 INCIDENT("did_not_stop") " AND detail LIKE '%then killed' AND NOT EXISTS (SELECT * FROM "
-				  "fault f WHERE action = 'stop' AND NOT has_exited(f.name, "
-				  "issued_us, issued_us + 9.9e6))"},
+				  "step JOIN node USING (node_id) WHERE action = 'stop' AND "
+				  "step.trial_id IS incident.trial_id AND "
+				  "NOT has_exited(name, issued_us, issued_us + 9.9e6))"},
 	{RULE_FACTS_HOLD, COMMAND_TROUBLES, INCIDENT("end_reported_early") " AND NOT is_early"},
 	{RULE_FACTS_HOLD, EVENT(SECOND_CRASH), INCIDENT("also_went_away")},
 	{RULE_FACTS_HOLD, EVENT(WRITES_LOST), INCIDENT("lost_writes")},
