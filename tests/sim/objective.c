@@ -46,8 +46,19 @@ static bool has_missed_only_objective(void)
 	return verdict && (!inconclusive || inconclusive > verdict + strcspn(verdict, "."));
 }
 
+/* No failover can have tested the RTO, and the plan has no other objective. */
+static bool has_only_lost_quorum(void)
+{
+	return !sim->scenario.lasts_us && !str_same(sim->scenario.target, "cascade") &&
+	       !evidence_has_row("SELECT 1 FROM loss WHERE predicted UNION ALL "
+				 "SELECT 1 FROM metric WHERE metric IN ('usable', 'lasting') AND "
+				 "origin = 'fault_issued' UNION ALL "
+				 "SELECT 1 FROM study WHERE plan_json LIKE '%\"required\":true%'");
+}
+
 int objective_check_run(int exit_code)
 {
+	rules_require(!strstr(sim->output, "Passed:") || !has_only_lost_quorum(), RULE_ONE_VERDICT);
 	rules_require(exit_code || !strstr(sim->output, "Failed:"), RULE_ONE_VERDICT);
 	rules_require(exit_code || !must_miss_rto(), RULE_MISSED_RTO_FAILS);
 	if (exit_code != EXIT_BAD_RESULT || !has_missed_only_objective() || !may_miss_rto())
