@@ -4,25 +4,15 @@
 #include "lib/format/json.h"
 #include "lib/str.h"
 #include "report/aggregate/factor.h"
-#include "report/model/incidents.h"
 #include "report/out/column.h"
 #include "report/out/interrupt.h"
 #include "schema/sql.h"
 #include <string.h>
 
-const char *selection_metric_called(const char *words)
-{
-	for (enum metric m = 0; m < N_TRIAL_METRICS; m++)
-		if (strcasecmp(incident_words(words), metric_words[m]) == 0 &&
-		    metric_by_option(words) < 0)
-			return metric_names[m];
-	return NULL;
-}
-
 static int choose_metric(struct recording *recording, const char *word, struct err *err)
 {
 	int metric = metric_by_option(word);
-	const char *meant = selection_metric_called(word);
+	const char *meant = metric_name_for_words(word);
 
 	if (metric == METRIC_MASTERLESS)
 		return err_set(

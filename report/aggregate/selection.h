@@ -45,10 +45,6 @@ struct selection {
 /* For the help of a verb that has these options. */
 #define SELECTION_TEXT "For the levels, factors and metrics, run 'rejoin help selection'.\n"
 
-/* Returns the name in options of the metric that reports call so: "lasting" for "Stable master".
- * NULL if there is none, or if options accept words as they are. */
-const char *selection_metric_called(const char *words);
-
 struct recording {
 	const char *path;      /* for the commands that reports propose */
 	struct opt_args files; /* those that were joined; empty: it is one file */

@@ -23,11 +23,6 @@ static const char *const gate_count_names[N_GATE_COUNTS + 1] = {
 	[GATE_FAILED_CHECKS] = "failed_checks",
 };
 
-bool requirement_is_count_name(const char *word)
-{
-	return str_find(gate_count_names, word) >= 0;
-}
-
 struct requirement_reader {
 	const char *text, *at;
 	char *word; /* the word read last */
@@ -45,17 +40,24 @@ static int refuse(struct requirement_reader *r, const char *where, const char *w
 		       (size_t)(where - r->text) + 1, what);
 }
 
+static int suggest_name(struct requirement_reader *r, const char *where, const char *word,
+			const char *meant)
+{
+	mem_auto char *what = mem_printf("'%s': did you mean '%s'?", word, meant);
+
+	return refuse(r, where, what);
+}
+
 /* Refuses a word that is not in names, and suggests the nearest one. names NULL: suggests nothing.
  * expected describes the names. */
 static int refuse_word(struct requirement_reader *r, const char *where, const char *word,
 		       const char *const *names, const char *expected)
 {
 	const char *nearest = *word && names ? str_nearest(word, names) : NULL;
-	mem_auto char *what = nearest ? mem_printf("'%s': did you mean '%s'?", word, nearest)
-			      : *word ? mem_printf("expected %s, got '%s'", expected, word)
-				      : mem_printf("expected %s", expected);
+	mem_auto char *what = *word ? mem_printf("expected %s, got '%s'", expected, word)
+				    : mem_printf("expected %s", expected);
 
-	return refuse(r, where, what);
+	return nearest ? suggest_name(r, where, word, nearest) : refuse(r, where, what);
 }
 
 static const char *read_word(struct requirement_reader *r)
@@ -94,12 +96,14 @@ static int read_check(struct requirement_reader *r, struct requirement *ret)
 /* The name is neither a metric nor a count, so suggest the nearest of both. */
 static int refuse_name(struct requirement_reader *r, const char *from, const char *word)
 {
-	const char *names[N_METRICS + N_GATE_COUNTS + 1] = {NULL};
+	const char *names[2 * N_TRIAL_METRICS + N_GATE_COUNTS + 1] = {NULL};
 	size_t n = 0;
 
-	for (int i = 0; i < N_METRICS; i++)
-		if (i != METRIC_MASTERLESS)
-			names[n++] = metric_names[i];
+	for (int i = 0; i < N_TRIAL_METRICS; i++) {
+		names[n++] = metric_names[i];
+		if (metric_aliases[i])
+			names[n++] = metric_aliases[i];
+	}
 	for (int i = 0; i < N_GATE_COUNTS; i++)
 		names[n++] = gate_count_names[i];
 	return refuse_word(r, from, word, names,
@@ -112,7 +116,12 @@ static int read_name(struct requirement_reader *r, struct requirement *ret)
 {
 	const char *from = r->at, *word = read_word(r);
 	int metric = metric_by_option(word), count = str_find(gate_count_names, word);
+	mem_auto char *words = mem_strndup(from, strcspn(from, ".<>="));
+	const char *meant = metric_name_for_words(words);
 
+	/* The count slow_searches has the same words as the time "slow searches". */
+	if (meant && str_find(gate_count_names, words) < 0)
+		return suggest_name(r, from, words, meant);
 	if (metric == METRIC_MASTERLESS)
 		return refuse(
 			r, from,

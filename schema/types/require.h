@@ -53,8 +53,6 @@ struct requirement {
  * is expected there, and the nearest name. */
 int requirement_parse(const char *text, struct requirement *ret, struct err *err);
 
-bool requirement_is_count_name(const char *word);
-
 /* True for a requirement such as rejoin.p95<60s, which long times miss. */
 bool requirement_is_upper_time_limit(const struct requirement *requirement);
 

@@ -27,10 +27,15 @@ load ../common/files_common.bash
 @test "the name of a time in reports leads to its name in options" {
     refused 2 "--metric: unknown metric 'full recovery'; did you mean 'redundancy'?" \
         rejoin summary "$recorded" --metric 'full recovery'
-    refused 2 "--require: unknown metric 'Stable master'; did you mean 'lasting'?" \
+    refused 2 "'Stable master': did you mean 'lasting'?" \
         rejoin gate "$recorded" --require 'Stable master.max<5s'
-    refused 2 "--require: unknown metric 'stable_master'; did you mean 'lasting'?" \
+    refused 2 "'stable_master': did you mean 'lasting'?" \
         rejoin gate "$recorded" --require 'stable_master.max<5s'
+    refused 2 "'rejoin of all': did you mean 'rejoin_all'?" rejoin gate "$recorded" --require 'rejoin of all.max<5s'
+    refused 2 "'failovr': did you mean 'failover'?" rejoin gate "$recorded" --require 'failovr.max<5s'
+    local plan=$BATS_TEST_DIRNAME/../../../data/plans/demo.yml
+    refused 2 "'stable_master': did you mean 'lasting'?" rejoin check "$plan" --set 'study.require=stable_master.max<5s'
+    refused 2 "'not green': did you mean 'not_green'?" rejoin check "$plan" --set 'study.metric=not green'
     rejoin help selection | grep -E '^  usable +failover: time from the fault until'
     [ "$(rejoin summary "$recorded" --metric failover,green)" = "$(rejoin summary "$recorded" --metric usable,redundancy)" ]
 }
