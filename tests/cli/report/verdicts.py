@@ -23,7 +23,7 @@ GATE_CODES = {"cluster_failed": 1, "node_left_down": 1, "objective_missed": 1, "
 # How the sentence of the verdict begins, or what it contains.
 SENTENCES = {"cluster_failed": "Failed: ", "node_left_down": "Failed: not every node", "objective_missed": "Failed: ",
              "inconclusive": "Inconclusive: ", "rejected": "Rejected, |No trial", "not_finished": "So far, |No trial",
-             "undecided": "Undecided: ", "passed": "Passed: ", "recovered": "(All|The|Both) .*recovered",
+             "undecided": "Undecided: ", "passed": "Passed: ", "recovered": "(All|The|Both|1) .*recovered",
              "watched": "The cluster|Nothing happened|No trial", "from_logs": r"\d+ election|No election"}
 
 
