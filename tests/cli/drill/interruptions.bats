@@ -224,7 +224,7 @@ MASTER_LAST="factors.target=each_zone 'cluster.zones.nodes={a: [n2], b: [n3], c:
     drill '' 'factors.target=majority limits.quorum_loss=1s' 'after 0 start change election=9' 'after 1 start event signal'
     rejoin verify a.sqlite | unwrapped | grep -E "$ONE its outage lasted at least 8\."
     [ "$(rejoin summary a.sqlite --format json | jq '.studies[0].rto.missed')" -eq 0 ]
-    audit a.sqlite | grep -E '^verdict +(Passed|Undecided)'
+    audit a.sqlite | grep -E '^verdict +Recovered'
 }
 
 @test "the times that kill -9 has lost are said to be missing, and a refused stop is no fault" {
