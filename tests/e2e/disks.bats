@@ -113,6 +113,7 @@ restart_with() {
     fill_disks_to 66 n1 n2 n3
     send POST /_cluster/reroute?filter_path=acknowledged < /dev/null
     await health_is green 3
+    fill_disks_to 66 n1 n2 n3 # n3 may have received the shard anew, on top of that usage.
     check_exits_with 0
 }
 
