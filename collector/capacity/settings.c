@@ -32,7 +32,7 @@ static json_t *join_items(const json_t *list)
 	json_array_foreach (list, i, item)
 		if (json_is_string(item))
 			str_addf(&text, "%s%s", i ? "," : "", json_string_value(item));
-	return json_string(text.s);
+	return json_from_text(text.s);
 }
 
 static void flatten_value(json_t *flat, const char *name, json_t *value, const char *prefix)
@@ -48,9 +48,9 @@ static void flatten_value(json_t *flat, const char *name, json_t *value, const c
 	if (!str_starts(name, prefix))
 		return;
 	if (json_is_string(value))
-		json_object_set(flat, name + strlen(prefix), value);
+		json_set(flat, name + strlen(prefix), value);
 	else if (json_is_array(value))
-		json_object_set_new(flat, name + strlen(prefix), join_items(value));
+		json_set_new(flat, name + strlen(prefix), join_items(value));
 }
 
 void settings_flatten(json_t *flat, json_t *tree, const char *prefix)
@@ -97,7 +97,7 @@ static void add_differences(json_t *names, json_t *file, const json_t *other_fil
 
 	json_object_foreach (file, name, value)
 		if (!json_equal(value, json_object_get(other_file, name)))
-			json_object_set_new(names, name, json_true());
+			json_set_new(names, name, json_true());
 }
 
 /* Returns an object whose keys are the settings in which the files differ. */
@@ -137,13 +137,13 @@ static void restore_built_in(json_t *defaults, const json_t *differences, const 
 		bool differs = json_object_get(differences, name) != NULL;
 
 		if (differs)
-			json_object_set_new(defaults, name, json_string(built_in[i].value));
+			json_set_new(defaults, name, json_from_text(built_in[i].value));
 		/* A watermark in the file turns off its default headroom. */
 		if (json_object_get(master_file, name))
 			json_object_del(defaults, headroom);
 		else if (json_object_get(differences, headroom) ||
 			 (differs && json_object_get(defaults, headroom)))
-			json_object_set_new(defaults, headroom, json_string(built_in[i].headroom));
+			json_set_new(defaults, headroom, json_from_text(built_in[i].headroom));
 	}
 }
 
@@ -167,5 +167,5 @@ void settings_use_master(json_t *settings, const json_t *nodes, const char *mast
 		restore_built_in(defaults, differences, master_file);
 		json_object_update(defaults, master_file);
 	}
-	json_object_set(settings, "defaults", defaults);
+	json_set(settings, "defaults", defaults);
 }

@@ -42,7 +42,7 @@ static void add_routed_copies(struct storage *storage, const json_t *infos, cons
 		const json_t *info = json_object_get(infos, json_text_or_empty(copy, "node"));
 		const struct storage_node *node =
 			storage_node_named(storage, json_text_at(info, "name"));
-		json_auto_t *stats = json_pack("{s:O}", "routing", copy);
+		json_auto_t *stats = json_build("{s:O}", "routing", copy);
 
 		if (node)
 			add_copy(storage, (size_t)(node - storage->nodes.v), index, shard, stats);

@@ -62,8 +62,8 @@ static bool add_copy(struct recoveries *r, const char *index, const char *shard,
 		return false;
 	place = mem_printf("%s/%s", shard, node);
 	if (!json_object_get(r->copies, index))
-		json_object_set_new(r->copies, index, json_object());
-	json_object_set_new(json_object_get(r->copies, index), place, json_integer(size_bytes));
+		json_set_new(r->copies, index, json_object());
+	json_set_new(json_object_get(r->copies, index), place, json_integer(size_bytes));
 	r->n_copies++;
 	add_amount(&r->held_bytes, size_bytes);
 	if (json_is_true(json_at(copy, "routing.primary")))
@@ -191,7 +191,7 @@ static bool count_rows(struct recoveries *r, const json_t *list)
 		if (!json_object_get(r->copies, index))
 			continue;
 		n = json_integer_value(json_object_get(r->n_listed, index));
-		json_object_set_new(r->n_listed, index, json_integer(n + 1));
+		json_set_new(r->n_listed, index, json_integer(n + 1));
 	}
 	return json_is_array(list);
 }
@@ -208,7 +208,7 @@ bool recoveries_set_old(struct recoveries *r, const json_t *list)
 	json_array_foreach (list, i, row) {
 		mem_auto char *key = key_of(row);
 
-		json_object_set_new(r->old, key, json_boolean(is_finished(row)));
+		json_set_new(r->old, key, json_boolean(is_finished(row)));
 		r->was_moving |= row_counts(r, row) && !is_finished(row);
 	}
 	return true;
@@ -232,7 +232,7 @@ static void note_if_awaited(struct recoveries *r, json_t *row, const json_t *kno
 	bool is_awaited = !r->awaits_no_more || json_is_true(json_object_get(known, AWAITED));
 	int64_t new_bytes = bytes_at(row, "br") - (known ? bytes_at(known, "br") : 0);
 
-	json_object_set_new(row, AWAITED, json_boolean(is_awaited));
+	json_set_new(row, AWAITED, json_boolean(is_awaited));
 	if (!is_awaited)
 		return;
 	r->is_awaited_running |= !is_finished(row);
@@ -261,9 +261,9 @@ bool recoveries_add(struct recoveries *r, const json_t *list)
 		if (known && is_finished(known))
 			continue;
 		copy = json_copy(row);
-		json_object_set_new(copy, EARLY, json_boolean(is_first && is_finished(row)));
+		json_set_new(copy, EARLY, json_boolean(is_first && is_finished(row)));
 		note_if_awaited(r, copy, known);
-		json_object_set_new(r->seen, key, copy);
+		json_set_new(r->seen, key, copy);
 		r->is_running |= !is_finished(row);
 	}
 	return true;
@@ -349,7 +349,7 @@ bool recoveries_may_hide_detour(const struct recoveries *r)
 		mem_auto char *shard = shard_of(row);
 
 		if (!size_before(r, row))
-			json_object_set_new(seen_elsewhere, shard, json_true());
+			json_set_new(seen_elsewhere, shard, json_true());
 	}
 	json_object_foreach (r->seen, key, row) {
 		mem_auto char *shard = shard_of(row);

@@ -115,9 +115,9 @@ static void check_own_index(const struct session *s, const struct plan_cluster *
 {
 	const char *const *needed = elasticsearch_index_rights;
 	json_auto_t *json = ask_privileges(s, cluster,
-					   json_pack("{s:[{s:[s], s:[ssss]}]}", "index", "names",
-						     RIGHTS_OWN_INDICES, "privileges", needed[0],
-						     needed[1], needed[2], needed[3]));
+					   json_build("{s:[{s:[s], s:[ssss]}]}", "index", "names",
+						      RIGHTS_OWN_INDICES, "privileges", needed[0],
+						      needed[1], needed[2], needed[3]));
 	json_t *granted = json_object_get(json_object_get(json, "index"), RIGHTS_OWN_INDICES);
 	const char *lacking[N_INDEX_RIGHTS];
 	size_t n_lacking = 0;
@@ -213,9 +213,9 @@ void rights_check(const struct session *s, const struct plan_cluster *cluster, r
 
 	for (size_t i = 0; i < N_RIGHTS; i++)
 		if (rights[i].elasticsearch && is_needed(s->plan, rights[i].use))
-			json_array_append_new(actions, json_string(rights[i].action));
+			json_array_append_new(actions, json_from_text(rights[i].action));
 	n_asked = json_array_size(actions);
-	json = ask_privileges(s, cluster, json_pack("{s:o}", "cluster", actions));
+	json = ask_privileges(s, cluster, json_build("{s:o}", "cluster", actions));
 	granted = json_object_get(json, "cluster");
 	for (size_t i = 0; i < N_RIGHTS; i++) {
 		if (!json_is_false(json_object_get(granted, rights[i].action)) ||

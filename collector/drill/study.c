@@ -4,6 +4,7 @@
 #include "lib/cli/log.h"
 #include "lib/clock.h"
 #include "lib/mem.h"
+#include "lib/str.h"
 #include "schema/sql.h"
 #include <stdio.h>
 #include <string.h>
@@ -49,7 +50,7 @@ static int add_study(struct drill *d, struct err *err)
 		store_add_arm(s->store, &arm_row, &s->arm_ids[i], err);
 	}
 	store_for (found, s->store, SQL_UUID_OF_STUDY, err, STORE_INT(s->study_id))
-		snprintf(s->study_uuid, sizeof s->study_uuid, "%s", store_text(found, 0));
+		str_format(s->study_uuid, sizeof s->study_uuid, "%s", store_text(found, 0));
 	return err->code;
 }
 

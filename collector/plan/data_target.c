@@ -1,6 +1,7 @@
 /* Checks the keys for the loss of a data node: factors.node, factors.until and limits.rebuild. */
 #include "collector/plan/impl.h"
 #include "lib/clock.h"
+#include "lib/str.h"
 
 #define DEFAULT_LIMIT_US (3600 * US_PER_S)
 enum { MAX_HOLD_S = 10 };
@@ -22,7 +23,7 @@ static int check_names(const struct plan_draft *draft, struct err *err)
 		vec_for (other, &draft->nodes)
 			if (other < name && str_same(*other, *name))
 				return plan_refuse(draft, "factors.node", err,
-						   "'%.60s' is listed twice", *name);
+						   "'%s' is listed twice", str_cut(*name, 60));
 	return 0;
 }
 

@@ -34,7 +34,7 @@ static void add_digest(const struct cleaner *cleaner, json_t *object)
 	char hex[HASH_HEX_SIZE];
 
 	hash_sha256_hex(cleaner->whole.s, cleaner->whole.n, hex);
-	json_object_set_new(object, "__digest__", json_stringn(hex, N_DIGEST_DIGITS));
+	json_set_new(object, "__digest__", json_from_bytes(hex, N_DIGEST_DIGITS));
 }
 
 static int compare_names(const void *a, const void *b)
@@ -65,7 +65,7 @@ void alert_text_make(struct alert_label *labels, size_t n, struct str *ret_name,
 		if (is_alert_name && !ret_name->n)
 			str_add(ret_name, value.s);
 		if (is_alert_name || n_bytes <= MAX_TOTAL_BYTES)
-			json_object_set_new(object, name.s, json_string(value.s));
+			json_set_new(object, name.s, json_from_text(value.s));
 		else
 			cleaner.has_lost = true;
 	}

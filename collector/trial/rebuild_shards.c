@@ -1,6 +1,7 @@
 #include "collector/cluster/api/response.h"
 #include "collector/trial/data_node.h"
 #include "lib/format/json.h"
+#include "lib/str.h"
 #include <math.h>
 
 #define EXPLAIN_PATH                                                                               \
@@ -150,8 +151,8 @@ void rebuild_shards_done(struct rebuild_shards *shards)
 static json_t *ask_about(struct trial *t, const struct missing_copy *copy)
 {
 	mem_auto char *body =
-		json_compact(json_pack("{s:s, s:i, s:b}", "index", copy->index, "shard",
-				       copy->shard, "primary", copy->is_primary));
+		json_compact(json_build("{s:s, s:i, s:b}", "index", copy->index, "shard",
+					copy->shard, "primary", copy->is_primary));
 
 	return data_node_ask(t, trial_node_to_ask(t), EXPLAIN_PATH, body);
 }
@@ -186,13 +187,13 @@ static void add_reason(struct str *text, const json_t *explanation)
 	json_array_foreach (json_object_get(best, "deciders"), i, decision) {
 		if (!str_same(json_text_at(decision, "decision"), "NO"))
 			continue;
-		str_addf(text, " (%s on %s: %.330s)", json_text_or_empty(decision, "decider"),
+		str_addf(text, " (%s on %s: %s)", json_text_or_empty(decision, "decider"),
 			 json_text_or_empty(best, "node_name"),
-			 json_text_or_empty(decision, "explanation"));
+			 str_cut(json_text_or_empty(decision, "explanation"), 330));
 		return;
 	}
 	if (summary)
-		str_addf(text, " (%.330s)", summary);
+		str_addf(text, " (%s)", str_cut(summary, 330));
 }
 
 char *rebuild_shards_find_refused(struct trial *t, struct rebuild_shards *shards,

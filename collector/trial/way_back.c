@@ -55,7 +55,7 @@ static void note_incoming(struct way_back *w, const struct storage *own)
 
 		if (!json_object_get(w->incoming, key))
 			w->progress_us = clock_us();
-		json_object_set_new(incoming, key, json_true());
+		json_set_new(incoming, key, json_true());
 	}
 	json_decref(w->incoming);
 	w->incoming = incoming;

@@ -9,6 +9,7 @@
 #include "lib/clock.h"
 #include "lib/format/quantity.h"
 #include "lib/mem.h"
+#include "lib/str.h"
 #include <errno.h>
 #include <fcntl.h>
 #include <stdio.h>
@@ -175,7 +176,7 @@ int hook_ask_guard(struct variation *v, int cluster, struct err *err)
 	if (subprocess_run(v->session->loop, user_env_spec(&env, spec), false, &result, err) == 0 &&
 	    !subprocess_worked(&result)) {
 		v->has_guard_refused = true;
-		err_set(err, ERR_INTERRUPTED, GUARD_REFUSAL, result.why.s);
+		err_set(err, ERR_INTERRUPTED, GUARD_REFUSAL(result.why.s));
 	}
 	subprocess_result_done(&result);
 	user_env_done(&env);
@@ -289,8 +290,8 @@ static int leave_running(struct variation *v, struct application *application,
 
 	subprocess_leave(call);
 	v->is_hook_left_running = true;
-	snprintf(application->error, sizeof application->error,
-		 "still running after limits.apply, with pid %ld", pid);
+	str_format(application->error, sizeof application->error,
+		   "still running after limits.apply, with pid %ld", pid);
 	err_set(err, ERR_ENV, "%s is still running after %s (limits.apply), with pid %ld",
 		hook_key(plan, application->action), quantity_time(plan->limit.apply_us).s, pid);
 	return err_advise(err, "its output is in %s; if it hangs, stop it with 'kill -- -%ld'",
@@ -306,8 +307,8 @@ static int judge_exit(const struct variation *v, const struct subprocess_result 
 	application->done_us = result->done_us;
 	if (subprocess_worked(result))
 		return 0;
-	snprintf(application->error, sizeof application->error, "%s %d",
-		 result->end == SUBPROCESS_EXITED ? "exit code" : "signal", result->code);
+	str_format(application->error, sizeof application->error, "%s %d",
+		   result->end == SUBPROCESS_EXITED ? "exit code" : "signal", result->code);
 	err_set(err, ERR_ENV, "%s failed with %s", hook_key(plan, application->action),
 		application->error);
 	err_advise(err, "its output is in %s", v->log);
@@ -338,7 +339,7 @@ int hook_run(struct variation *v, struct application *application, struct err *e
 
 	if (log_fd < 0 || start_hook(v, application, log_fd, &hook.slot, err)) {
 		application->has_not_started = true;
-		snprintf(application->error, sizeof application->error, "could not be started");
+		str_format(application->error, sizeof application->error, "could not be started");
 		err_wrap(err, "cannot start %s", key);
 		goto out;
 	}

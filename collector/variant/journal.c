@@ -35,25 +35,25 @@ static void add_facts_of_hooks(const struct variation *v, json_t *found)
 	const struct plan *plan = v->session->plan;
 	const char *namespace = plan_found_cluster(plan)->binding.namespace;
 
-	json_object_set_new(found, "log", json_string(v->log));
+	json_set_new(found, "log", json_from_path(v->log));
 	if (user_env_needs_pods(plan))
-		json_object_set_new(found, "context",
-				    json_pack("{s:s*, s:s*}", "name", plan->kubernetes.context,
-					      "namespace", namespace));
-	json_object_set(found, "starts", v->starts);
-	json_object_set(found, "indices", v->found.indices);
+		json_set_new(found, "context",
+			     json_build("{s:s*, s:s*}", "name", plan->kubernetes.context,
+					"namespace", namespace));
+	json_set(found, "starts", v->starts);
+	json_set(found, "indices", v->found.indices);
 	if (profile_has_index_setting(v->variants.changed))
-		json_object_set(found, "variant_indices", v->indices);
+		json_set(found, "variant_indices", v->indices);
 	/* Otherwise health shows every lost copy. */
 	if (plan_accepts_yellow(plan))
-		json_object_set_new(found, "copies", copies_pack(v->copies));
+		json_set_new(found, "copies", copies_pack(v->copies));
 }
 
 /* The caller frees the text. */
 static char *describe_found(const struct variation *v)
 {
-	json_t *found = json_pack("{s:O, s:O*, s:I}", "settings", v->found.settings, "persistent",
-				  v->persistent, "bytes", (json_int_t)v->found.held_bytes);
+	json_t *found = json_build("{s:O, s:O*, s:I}", "settings", v->found.settings, "persistent",
+				   v->persistent, "bytes", (json_int_t)v->found.held_bytes);
 
 	if (v->session->plan->hooks.apply)
 		add_facts_of_hooks(v, found);
@@ -65,7 +65,7 @@ static void recall_facts_of_hooks(struct variation *v, const json_t *found)
 	struct plan_kubernetes *kubernetes = &v->session->plan->kubernetes;
 	const json_t *namespace = json_at(found, "context.namespace");
 
-	v->earlier_log = mem_strdup(json_text_at(found, "log"));
+	v->earlier_log = json_to_path(json_object_get(found, "log"));
 	if (!kubernetes->context)
 		kubernetes->context = mem_strdup(json_text_at(found, "context.name"));
 	/* 1.11.0 has applied its variants in the namespace of the context, and stored null for

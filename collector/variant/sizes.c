@@ -2,6 +2,8 @@
 #include "collector/variant/impl.h"
 #include "collector/variant/spare_list.h"
 #include "lib/cli/log.h"
+#include "lib/format/json.h"
+#include "lib/str.h"
 #include <stdio.h>
 
 /* Each stop of a spare waits once more, with the checks before a stop. */
@@ -22,7 +24,7 @@ static int sizes_apply(struct variation *v, struct err *err)
 	    ERR_INTERRUPTED)
 		return err->code;
 	if (err->code)
-		snprintf(v->last.error, sizeof v->last.error, "the size was not reached");
+		str_format(v->last.error, sizeof v->last.error, "the size was not reached");
 	v->last.done_us = clock_us();
 	return err->code;
 }
@@ -37,8 +39,8 @@ static void sizes_reduce_profile(const struct variation *v, struct profile *prof
 	vec_for (name, &v->session->plan->spares)
 		if (!json_object_get(profile->starts, *name))
 			str_addf(&stopped, "%s%s", stopped.n ? ", " : "", *name);
-	json_object_set_new(profile->settings, VARIANTS_STOPPED,
-			    json_string(stopped.n ? stopped.s : "none"));
+	json_set_new(profile->settings, VARIANTS_STOPPED,
+		     json_from_text(stopped.n ? stopped.s : "none"));
 }
 
 static int sizes_confirm(struct variation *v, json_t *changes, bool is_first_turn, struct err *err)
@@ -86,7 +88,8 @@ static int sizes_restore(struct variation *v, const char *why_no_hook, struct st
 	journal_begin_restore(v, &application);
 	application.issued_us = clock_us();
 	if (spares_await_all(v, err))
-		snprintf(application.error, sizeof application.error, "a spare did not come back");
+		str_format(application.error, sizeof application.error,
+			   "a spare did not come back");
 	application.done_us = clock_us();
 	journal_end_restore(v, &application);
 	if (!err->code && n_down)

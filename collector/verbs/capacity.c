@@ -73,8 +73,8 @@ static void print_overview(const struct overview *overview, const char *cluster,
 	str_auto struct str text = STR_INIT;
 
 	if (str_same(format, "json"))
-		json_text_take(json_pack("{s:s?, s:s?, s:o}", "cluster", cluster, "health", health,
-					 "nodes", overview_json(overview)),
+		json_text_take(json_build("{s:s?, s:s?, s:o}", "cluster", cluster, "health", health,
+					  "nodes", overview_json(overview)),
 			       &text);
 	else if (str_same(format, "csv"))
 		overview_print_csv(overview, &text);

@@ -1,4 +1,5 @@
 #include "collector/zones/same_zones.h"
+#include "lib/str.h"
 #include "schema/sql.h"
 
 static void add_zones(struct str *text, const plan_texts *zones)
@@ -21,9 +22,10 @@ static int check_cluster(const struct session *s, const struct plan_cluster *clu
 	if (err->code || !before.n || str_same(before.s, now.s))
 		return err->code;
 	return err_set(err, ERR_ENV,
-		       "cluster %s: the zones are %.200s, but the recording has %.200s; use --db "
+		       "cluster %s: the zones are %s, but the recording has %s; use --db "
 		       "to record to another file",
-		       cluster->label, now.n ? now.s : "not known", before.s);
+		       cluster->label, str_cut(now.n ? now.s : "not known", 200),
+		       str_cut(before.s, 200));
 }
 
 int same_zones_check(const struct session *session, struct err *err)

@@ -154,6 +154,7 @@ void secret_note_argument(const char *argument)
 	if (*colon != ':' || colon[1] == ' ' || !at || at <= colon + 1)
 		return;
 	password = mem_strndup(colon, (size_t)(at + 1 - colon));
+	vec_push(&typed_passwords, mem_strdup(password));
 	str_on_one_line(password); /* Messages have it in this form. */
 	vec_push(&typed_passwords, password);
 }

@@ -5,6 +5,9 @@
 #include "lib/str.h"
 #include <stddef.h>
 
+/* Returns text if it is NULL or UTF-8. Otherwise it fills the empty buffer with a copy that has
+ * U+FFFD for each invalid byte, and returns that. */
+const char *text_as_utf8(const char *text, struct str *buffer);
 /* Returns a copy without control characters (a tab or newline becomes a space) and with U+FFFD for
  * anything that is not UTF-8. The caller frees it. NULL gives NULL. */
 char *text_clean(const char *s);

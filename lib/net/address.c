@@ -114,7 +114,7 @@ bool address_read_endpoint(const char *text, struct address_endpoint *ret_endpoi
 	if (strchr(text, '/'))
 		text = strchr(text, '/') + 1;
 	host = cut_host(text + strspn(text, " "), &rest);
-	snprintf(ret_endpoint->host, sizeof ret_endpoint->host, "%s", host);
+	str_format(ret_endpoint->host, sizeof ret_endpoint->host, "%s", host);
 	ret_endpoint->port = *rest == ':' ? strtol(rest + 1, NULL, 10) : 0;
 	return *host != '\0';
 }

@@ -1,6 +1,7 @@
 #include "lib/net/handshake.h"
 #include "lib/clock.h"
 #include "lib/mem.h"
+#include "lib/str.h"
 #include <errno.h>
 #include <netdb.h>
 #include <openssl/err.h>
@@ -24,7 +25,7 @@ struct handshake {
 static void finish(struct handshake *handshake, const char *why)
 {
 	if (!handshake->result.expires_utc_us)
-		snprintf(handshake->result.why, sizeof handshake->result.why, "%.99s", why);
+		str_format(handshake->result.why, sizeof handshake->result.why, "%s", why);
 	loop_unwatch(handshake->loop, handshake->source);
 	handshake->source = NULL;
 }

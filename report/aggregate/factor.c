@@ -1,4 +1,5 @@
 #include "report/aggregate/factor.h"
+#include "lib/format/json.h"
 #include "lib/format/text.h"
 #include "lib/str.h"
 #include <string.h>
@@ -151,8 +152,8 @@ static json_t *parse(factor_names *known, const char *where, struct err *err)
 		if (factor) {
 			levels = json_object_get(wanted, factor);
 			if (!levels)
-				json_object_set_new(wanted, factor, levels = json_array());
-			json_array_append_new(levels, json_string_nocheck(word));
+				json_set_new(wanted, factor, levels = json_array());
+			json_array_append_new(levels, json_from_text(word));
 		} else
 			err_set(err, ERR_USAGE, "--where: expected factor=level, got '%s'", word);
 	}
@@ -207,7 +208,7 @@ static void check_levels(const struct model *model, const char *factor, const js
 		const char *text = level_of(model, arm, factor);
 
 		if (!has_level(there, text))
-			json_array_append_new(there, json_string_nocheck(text));
+			json_array_append_new(there, json_from_text(text));
 	}
 	json_array_foreach (wanted, i, level)
 		if (!has_level(there, json_string_value(level)))

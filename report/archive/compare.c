@@ -1,7 +1,9 @@
 /* Compares the files of an archive with those that its recording gives. manifest.json says what
  * made them, but a forger can write that, too. So it never decides what is compared, only whether a
  * difference can have an honest cause. */
+#include "lib/format/json.h"
 #include "lib/format/text.h"
+#include "lib/str.h"
 #include "report/archive/archive.h"
 #include "report/out/interrupt.h"
 #include "schema/sql.h"
@@ -63,7 +65,8 @@ static void read_maker(struct comparison *c)
 		return;
 	}
 	c->version = by + strlen(ARCHIVE_MAKER);
-	claim = mem_printf("%.60s with %.80s", by, with ? with : "other libraries");
+	claim = mem_printf("%s with %s", str_cut(by, 60),
+			   str_cut(with ? with : "other libraries", 80));
 	if (strcmp(c->version, REJOIN_VERSION) == 0)
 		c->maker = str_same(with, our_libraries) ? MAKER_THIS_BUILD : MAKER_OTHER_LIBRARIES;
 	else
@@ -115,13 +118,13 @@ static bool manifest_matches(const struct comparison *c)
 
 	/* Each version describes the files in its own words. */
 	json_array_foreach (files, i, file) {
-		json_object_set(file, "what", json_object_get(json_array_get(listed, i), "what"));
+		json_set(file, "what", json_object_get(json_array_get(listed, i), "what"));
 	}
-	json_object_set(ours, "files", files);
-	json_object_set(ours, "made_by", json_object_get(c->manifest, "made_by"));
-	json_object_set(ours, "made_with", json_object_get(c->manifest, "made_with"));
+	json_set(ours, "files", files);
+	json_set(ours, "made_by", json_object_get(c->manifest, "made_by"));
+	json_set(ours, "made_with", json_object_get(c->manifest, "made_with"));
 	if (c->maker != MAKER_OTHER_LIBRARIES)
-		json_object_set(ours, "format", json_object_get(c->manifest, "format"));
+		json_set(ours, "format", json_object_get(c->manifest, "format"));
 	return json_equal(ours, c->manifest);
 }
 

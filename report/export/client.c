@@ -2,6 +2,7 @@
 #include "lib/clock.h"
 #include "lib/mem.h"
 #include "lib/net/http.h"
+#include "lib/str.h"
 #include "report/out/interrupt.h"
 #include <ctype.h>
 #include <stdio.h>
@@ -111,12 +112,12 @@ static int refuse(const struct client *client, const char *path, struct err *err
 	const struct http_answer *answer = http_answer_of(client->call);
 	char reason[200], tried[32] = "";
 
-	snprintf(reason, sizeof reason, "%s", answer->body);
+	str_format(reason, sizeof reason, "%s", answer->body);
 	for (char *c = reason; *c; c++)
 		if ((unsigned char)*c < ' ' || (unsigned char)*c >= 0x7f)
 			*c = ' ';
 	if (is_busy(answer))
-		snprintf(tried, sizeof tried, " (tried %d times)", CLIENT_TRIES);
+		str_format(tried, sizeof tried, " (tried %d times)", CLIENT_TRIES);
 	return err_set(err, ERR_ENV, "%s%.*s: status %ld%s%s%s", client->url,
 		       (int)strcspn(path, "?"), path, answer->status, tried, *reason ? ": " : "",
 		       reason);

@@ -1,5 +1,6 @@
 #include "report/findings/integrity.h"
 #include "lib/format/text.h"
+#include "lib/str.h"
 
 static const char *lost_seal(const struct verify *v)
 {
@@ -79,7 +80,7 @@ int integrity_require(const struct recording *recording, struct err *err)
 	if (!integrity_of(recording).is_changed)
 		return 0;
 	return err_set(err, ERR_ENV,
-		       "%s: cannot be evaluated because it does not match its seal (%.600s); use "
+		       "%s: cannot be evaluated because it does not match its seal (%s); use "
 		       "an unmodified copy, or run 'rejoin verify' for details",
-		       recording->path, store_verdict(recording->store)->change);
+		       recording->path, str_cut(store_verdict(recording->store)->change, 600));
 }

@@ -38,7 +38,7 @@ static json_t *shorten_list(const json_t *list, const json_t *base)
 		if (!n_in_range || found != next) {
 			n_in_range = json_integer(0);
 			json_array_append_new(shortened,
-					      json_pack("[Io]", (json_int_t)found, n_in_range));
+					      json_build("[Io]", (json_int_t)found, n_in_range));
 		}
 		json_integer_set(n_in_range, json_integer_value(n_in_range) + 1);
 		next = found + 1;
@@ -57,10 +57,10 @@ char *delta_make(const struct snapshot *s, const char *base)
 		return NULL;
 	json_object_foreach (tree, key, value)
 		if (json_is_array(value))
-			json_object_set_new(tree, key,
-					    shorten_list(value, json_object_get(base_tree, key)));
+			json_set_new(tree, key,
+				     shorten_list(value, json_object_get(base_tree, key)));
 	hash_sha256_hex(base, strlen(base), digest);
-	return json_compact(json_pack("{s:s,s:O}", "base", digest, "delta", tree));
+	return json_compact(json_build("{s:s,s:O}", "base", digest, "delta", tree));
 }
 
 /* ---- reading ---- */
@@ -123,7 +123,7 @@ char *delta_apply(const char *delta, const char *base)
 		list = expand_list(value, json_object_get(base_tree, key));
 		if (!list)
 			return NULL;
-		json_object_set_new(tree, key, list);
+		json_set_new(tree, key, list);
 	}
 	return json_compact(json_incref(tree));
 }

@@ -103,7 +103,7 @@ bool track_is_whole(const struct track *t, size_t n_voters, enum health least_he
 	const struct track_node *n = find_problem(t, n_voters, least_health, &problem);
 
 	if (n)
-		snprintf(why, size, "%s %s", n->name, problem.s);
+		str_format(why, size, "%s %s", n->name, problem.s);
 	else if (size)
 		why[0] = '\0';
 	return !n;

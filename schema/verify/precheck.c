@@ -1,4 +1,5 @@
 #include "schema/verify/precheck.h"
+#include "lib/str.h"
 #include "schema/verify/verify.h"
 
 static const struct {
@@ -44,11 +45,10 @@ int precheck_check(struct store *store, enum precheck_purpose purpose, struct ve
 		return err->code;
 	change = verify_first_change(ret_verify);
 	if (change)
-		return err_set(
-			err, ERR_ENV,
-			"%s: cannot be %s, because it was changed (%.600s); use an unchanged "
-			"copy, or run 'rejoin verify' for details",
-			store_path(store), purposes[purpose].deed, change);
+		return err_set(err, ERR_ENV,
+			       "%s: cannot be %s, because it was changed (%s); use an unchanged "
+			       "copy, or run 'rejoin verify' for details",
+			       store_path(store), purposes[purpose].deed, str_cut(change, 600));
 	vec_for (study, &ret_verify->open_studies)
 		if (check_open_study(store, purpose, study, err))
 			break;

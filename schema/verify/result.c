@@ -1,5 +1,6 @@
 /* Collects what the checks have found. */
 #include "lib/format/text.h"
+#include "lib/str.h"
 #include "schema/track/snapshot.h"
 #include "schema/verify/verify.h"
 #include <stdarg.h>
@@ -14,7 +15,7 @@ void verify_fail(struct verify *v, enum verify_area area, const char *fmt, ...)
 	if (result->n++)
 		return;
 	va_start(args, fmt);
-	vsnprintf(text, sizeof text, fmt, args);
+	str_vformat(text, sizeof text, fmt, args);
 	va_end(args);
 	/* text can contain names from the file, which must not look like lines of the output */
 	clean = text_clean(text);

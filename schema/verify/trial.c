@@ -1,6 +1,7 @@
 /* Checks one trial. Its counts must add up (due = sent + skipped, sent = ok + http_error +
  * net_error + timeout) and match the number of its rows. Everything derived from the rows must
  * match what is stored. */
+#include "lib/str.h"
 #include "schema/sql.h"
 #include "schema/types/version.h"
 #include "schema/verify/verify.h"
@@ -56,7 +57,7 @@ static void check_poll_count(struct counting *c, const struct store_row *row)
 		health = store_int(row, VERIFY_POLL_COUNTS_HEALTH), trial = c->t->trial_id;
 	char whose[40];
 
-	snprintf(whose, sizeof whose, "node %" PRId64, node);
+	str_format(whose, sizeof whose, "node %" PRId64, node);
 	check_sums(c, row, 1, whose);
 	c->sent += (uint64_t)store_int(row, VERIFY_POLL_COUNTS_SENT);
 	if (node < 0 || node >= TRACK_MAX_NODES)

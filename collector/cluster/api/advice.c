@@ -2,6 +2,7 @@
 #include "lib/clock.h"
 #include "lib/crypto/cert.h"
 #include "lib/net/address.h"
+#include "lib/str.h"
 #include <string.h>
 
 #define WHERE_CA_IS                                                                                \
@@ -151,8 +152,8 @@ static int refuse_response(const struct http *http, const struct ask_answer *a, 
 			      "without signed requests");
 	case FAILURE_FORBIDDEN:
 		return err_set(err, ERR_ENV,
-			       "these credentials are not allowed to do this (HTTP 403)%s%.200s",
-			       colon, a->reason);
+			       "these credentials are not allowed to do this (HTTP 403)%s%s", colon,
+			       str_cut(a->reason, 200));
 	case FAILURE_ARCHIVED_SETTING: /* The rest of the server's reason blames a plugin. */
 		err_set(err, ERR_ENV, "HTTP status %ld: %.*s]", a->status,
 			(int)strcspn(a->reason, "]"), a->reason);

@@ -1,6 +1,7 @@
 #include "collector/driver/kubernetes/find.h"
 #include "collector/driver/follow.h"
 #include "lib/net/address.h"
+#include "lib/str.h"
 #include <arpa/inet.h>
 #include <string.h>
 
@@ -190,9 +191,9 @@ static int fail_search(const struct search *search, struct err *err)
 			       node, names.s, node);
 	if (search->why_not.n)
 		return err_set(err, ERR_ENV,
-			       "kubernetes: no pod matches node %s: %.600s; check "
+			       "kubernetes: no pod matches node %s: %s; check "
 			       "cluster.kubernetes.context and cluster.kubernetes.pods",
-			       node, search->why_not.s);
+			       node, str_cut(search->why_not.s, 600));
 	if (search->address)
 		return err_set(
 			err, ERR_ENV,

@@ -41,8 +41,11 @@ static void make_absolute(json_t *object, const char *key, const char *folder)
 {
 	const char *path = json_text_or_empty(object, key);
 
-	if (folder && path[0] && path[0] != '/')
-		json_object_set_new(object, key, json_sprintf("%s/%s", folder, path));
+	if (!folder || !path[0] || path[0] == '/')
+		return;
+	mem_auto char *absolute = mem_printf("%s/%s", folder, path);
+
+	json_set_new(object, key, json_from_text(absolute));
 }
 
 /* Certificates and tokens stay in their files, where others may renew them. */
@@ -103,18 +106,18 @@ static void add_users_files(const struct kube_api *api, json_t *config)
 static void add_account_entry(json_t *config, const char *list, const char *kind, json_t *value)
 {
 	json_array_append_new(json_object_get(config, list),
-			      json_pack("{s:s, s:o}", "name", ACCOUNT_NAME, kind, value));
+			      json_build("{s:s, s:o}", "name", ACCOUNT_NAME, kind, value));
 }
 
 static void add_account(const struct kube_api *api, json_t *config)
 {
 	add_account_entry(config, "clusters", "cluster",
-			  json_pack("{s:s, s:s}", "server", api->service.base,
-				    "certificate-authority", KUBE_ACCOUNT "/ca.crt"));
+			  json_build("{s:s, s:s}", "server", api->service.base,
+				     "certificate-authority", KUBE_ACCOUNT "/ca.crt"));
 	add_account_entry(config, "users", "user",
-			  json_pack("{s:s}", "tokenFile", api->token_file));
+			  json_build("{s:s}", "tokenFile", api->token_file));
 	add_account_entry(config, "contexts", "context",
-			  json_pack("{s:s, s:s}", "cluster", ACCOUNT_NAME, "user", ACCOUNT_NAME));
+			  json_build("{s:s, s:s}", "cluster", ACCOUNT_NAME, "user", ACCOUNT_NAME));
 }
 
 /* The proxy of cluster.kubernetes.host may lead elsewhere than kubectl does. */
@@ -145,8 +148,8 @@ int kube_bind(struct driver *driver, const struct plan_cluster *cluster, const c
 	      struct plan_binding *ret_binding, struct err *err)
 {
 	struct kube_api *api = ((struct kube *)driver)->api;
-	json_auto_t *config = json_pack("{s:s, s:s, s:[], s:[], s:[]}", "apiVersion", "v1", "kind",
-					"Config", "clusters", "users", "contexts");
+	json_auto_t *config = json_build("{s:s, s:s, s:[], s:[], s:[]}", "apiVersion", "v1", "kind",
+					 "Config", "clusters", "users", "contexts");
 	kube_pods pods = {0};
 	const char *context, *chosen;
 
@@ -157,9 +160,9 @@ int kube_bind(struct driver *driver, const struct plan_cluster *cluster, const c
 	add_users_files(api, config);
 	context = choose_context(api, &pods.v[0], config);
 	chosen = namespace ? namespace : kube_common_namespace(&pods);
-	json_object_set_new(config, "current-context", json_string(context ? context : NO_CONTEXT));
-	json_object_set_new(json_object_get(entry_named(config, "contexts", context), "context"),
-			    "namespace", json_string(chosen ? chosen : NO_NAMESPACE));
+	json_set_new(config, "current-context", json_from_text(context ? context : NO_CONTEXT));
+	json_set_new(json_object_get(entry_named(config, "contexts", context), "context"),
+		     "namespace", json_from_text(chosen ? chosen : NO_NAMESPACE));
 	*ret_binding = (struct plan_binding){.kubeconfig = json_compact(json_incref(config)),
 					     .context = mem_strdup(context),
 					     .namespace = mem_strdup(chosen),

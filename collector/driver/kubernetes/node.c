@@ -285,7 +285,7 @@ static void delete_pod(struct kube_node *node)
 {
 	mem_auto char *path = kube_pod_path(&node->pod);
 	mem_auto char *body =
-		json_compact(json_pack("{s:{s:s}}", "preconditions", "uid", node->pod.uid));
+		json_compact(json_build("{s:{s:s}}", "preconditions", "uid", node->pod.uid));
 
 	follow_log(node);
 	http_call_free(node->delete_call);

@@ -7,6 +7,7 @@
 #include "lib/clock.h"
 #include "lib/mem.h"
 #include "lib/net/address.h"
+#include "lib/str.h"
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -318,7 +319,7 @@ static void read_aliases(const char *path, plan_settings *aliases)
 		if (sscanf(line, " %15[A-Za-z]%*[ \t=\"]%255[^ \t\r\n\"]", keyword, value) != 2)
 			continue;
 		if (strcasecmp(keyword, "host") == 0)
-			snprintf(alias, sizeof alias, "%s", value);
+			str_format(alias, sizeof alias, "%s", value);
 		else if (strcasecmp(keyword, "match") == 0)
 			alias[0] = '\0';
 		else if (strcasecmp(keyword, "hostname") == 0 && command_is_plain(alias) &&

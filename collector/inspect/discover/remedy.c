@@ -3,6 +3,7 @@
 #include "lib/format/secret.h"
 #include "lib/mem.h"
 #include "lib/net/address.h"
+#include "lib/str.h"
 #include <stdarg.h>
 #include <stdio.h>
 #include <string.h>
@@ -58,7 +59,7 @@ static int add_forwarded_host(struct remedy *remedy, const char *url)
 	do {
 		remedy->last_port =
 			remedy->last_port ? remedy->last_port + 1 : FIRST_FORWARDED_PORT;
-		snprintf(port, sizeof port, "%d", remedy->last_port);
+		str_format(port, sizeof port, "%d", remedy->last_port);
 	} while (strstr(remedy->contact->typed_hosts, port));
 	forwarded = mem_printf("%slocalhost:%s", address_is_tls(url) ? "https://" : "", port);
 	remedy_add_host(remedy, forwarded);

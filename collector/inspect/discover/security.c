@@ -6,6 +6,7 @@
 #include "lib/crypto/cert.h"
 #include "lib/mem.h"
 #include "lib/net/address.h"
+#include "lib/str.h"
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -105,13 +106,13 @@ static void judge_certificate(const struct visit *visit, const struct ask_answer
 	mem_auto char *service = name_in_certificate(answer, ".svc");
 
 	if (service)
-		snprintf(visit->security->service_name, sizeof visit->security->service_name, "%s",
-			 service);
+		str_format(visit->security->service_name, sizeof visit->security->service_name,
+			   "%s", service);
 	if (visit->access->insecure || visit->access->server_name)
 		return;
 	if (name && !cert_is_for_host(answer->certificate.s, host))
-		snprintf(visit->security->server_name, sizeof visit->security->server_name, "%s",
-			 name);
+		str_format(visit->security->server_name, sizeof visit->security->server_name, "%s",
+			   name);
 }
 
 /* Newer versions of libcurl check the name first, which hides whether the CA is trusted. So this

@@ -1,8 +1,10 @@
 /* The types of keys that hold lists of texts, maps of texts, or clusters by size. */
 #include "collector/plan/impl.h"
 #include "collector/plan/parse/value.h"
+#include "lib/format/json.h"
 #include "lib/mem.h"
 #include "lib/net/address.h"
+#include "lib/str.h"
 #include "schema/types/limits.h"
 #include <stdio.h>
 #include <stdlib.h>
@@ -47,7 +49,7 @@ json_t *plan_texts_json(const plan_texts *texts)
 	json_t *list = json_array();
 
 	for (size_t i = 0; i < texts->n; i++)
-		json_array_append_new(list, json_string(texts->v[i]));
+		json_array_append_new(list, json_from_text(texts->v[i]));
 	return list;
 }
 
@@ -86,7 +88,7 @@ json_t *plan_map_json(const plan_settings *map)
 	json_t *object = json_object();
 
 	vec_for (pair, map)
-		json_object_set_new(object, pair->key, json_string(pair->value));
+		json_set_new(object, pair->key, json_from_text(pair->value));
 	return object;
 }
 
@@ -266,10 +268,10 @@ static json_t *sizes_json(const struct plan_key *key, const void *at)
 	vec_for (size, (const plan_sizes *)at) {
 		char name[24];
 
-		snprintf(name, sizeof name, "%d", (int)size->masters);
-		json_object_set_new(map, name,
-				    json_pack("{s:o, s:s*}", "hosts", plan_texts_json(&size->hosts),
-					      "uuid", size->uuid));
+		str_format(name, sizeof name, "%d", (int)size->masters);
+		json_set_new(map, name,
+			     json_build("{s:o, s:s*}", "hosts", plan_texts_json(&size->hosts),
+					"uuid", size->uuid));
 	}
 	return map;
 }

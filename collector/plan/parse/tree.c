@@ -1,6 +1,8 @@
 #include "collector/plan/impl.h"
 #include "lib/format/json.h"
 #include "lib/mem.h"
+#include "lib/str.h"
+#include "lib/utf8.h"
 #include <stdarg.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -51,14 +53,15 @@ int plan_fail(const struct plan_node *at, const char *path, struct err *err, con
 	va_list ap;
 
 	va_start(ap, fmt);
-	vsnprintf(what, sizeof what, fmt, ap);
+	str_vformat(what, sizeof what, fmt, ap);
 	va_end(ap);
 	if (!err->code)
 		err->omits_usage = at->line != 0;
 	if (at->line)
-		return err_set(err, ERR_USAGE, "%s:%d:%d: %.200s%s%s", at->origin, at->line,
-			       at->col, path, colon, what);
-	return err_set(err, ERR_USAGE, "%.200s: %.200s%s%s", at->origin, path, colon, what);
+		return err_set(err, ERR_USAGE, "%s:%d:%d: %s%s%s", at->origin, at->line, at->col,
+			       str_cut(path, 200), colon, what);
+	return err_set(err, ERR_USAGE, "%s: %s%s%s", str_cut(at->origin, 200), str_cut(path, 200),
+		       colon, what);
 }
 
 int plan_repeated(const struct plan_node *map, size_t i, const char *path, struct err *err)
@@ -82,12 +85,10 @@ const char *plan_node_shown(const struct plan_node *node, char buf[PLAN_SHOWN_SI
 	if (!node->text[0])
 		return "nothing";
 	n = strlen(node->text);
-	if (n + sizeof "''" > PLAN_SHOWN_SIZE) {
-		n = PLAN_SHOWN_SIZE - sizeof "'...'";
-		while (n && ((unsigned char)node->text[n] & 0xc0) == 0x80)
-			n--; /* do not cut a character in half */
-	}
-	snprintf(buf, PLAN_SHOWN_SIZE, "'%.*s%s'", (int)n, node->text, node->text[n] ? "..." : "");
+	if (n + sizeof "''" > PLAN_SHOWN_SIZE)
+		n = utf8_fitting(node->text, PLAN_SHOWN_SIZE - sizeof "'...'");
+	str_format(buf, PLAN_SHOWN_SIZE, "'%.*s%s'", (int)n, node->text,
+		   node->text[n] ? "..." : "");
 	return buf;
 }
 

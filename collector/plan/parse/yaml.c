@@ -2,6 +2,7 @@
 #include "collector/plan/impl.h"
 #include "collector/plan/parse/read.h"
 #include "lib/mem.h"
+#include "lib/str.h"
 #include "schema/types/limits.h"
 #include <stdlib.h>
 #include <string.h>
@@ -86,7 +87,7 @@ static int fail_yaml(struct reader *r)
 	char what[300];
 
 	if (y->error == YAML_READER_ERROR) {
-		snprintf(what, sizeof what, "not valid UTF-8: %s", y->problem);
+		str_format(what, sizeof what, "not valid UTF-8: %s", y->problem);
 		return fail_offset(r, y->problem_offset, what);
 	}
 	if (y->error == YAML_MEMORY_ERROR)
@@ -94,8 +95,8 @@ static int fail_yaml(struct reader *r)
 	if (fail_unseen(r, y->context ? y->context_mark.line : y->problem_mark.line,
 			y->problem_mark.line))
 		return r->err->code;
-	snprintf(what, sizeof what, "not valid YAML: %s%s%s", y->context ? y->context : "",
-		 y->context ? ", " : "", y->problem ? y->problem : "unknown error");
+	str_format(what, sizeof what, "not valid YAML: %s%s%s", y->context ? y->context : "",
+		   y->context ? ", " : "", y->problem ? y->problem : "unknown error");
 	return fail_mark(r, &y->problem_mark, what);
 }
 

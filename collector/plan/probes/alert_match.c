@@ -271,9 +271,9 @@ static int check_value_is_possible(const struct alert_match *match, const char *
 	vec_for (matcher, &match->matchers)
 		if (str_same(matcher->label, label) && !matcher_accepts(matcher, value))
 			return err_set(err, ERR_USAGE,
-				       "%s=\"%.80s\" contradicts another matcher, and all matchers "
+				       "%s=\"%s\" contradicts another matcher, and all matchers "
 				       "must be true; for alternatives, write %s=~\"a|b\"",
-				       label, value, label);
+				       label, str_cut(value, 80), label);
 	return 0;
 }
 
@@ -295,7 +295,7 @@ int alert_match_new(char *const *items, size_t n, struct alert_match **ret_match
 	*ret_match = NULL;
 	for (size_t i = 0; i < n && !err->code; i++)
 		if (add_item(match, items[i], err))
-			err_wrap(err, "'%.80s'", items[i]);
+			err_wrap(err, "'%s'", str_cut(items[i], 80));
 	if (err->code || check_contradictions(match, err))
 		alert_match_free(match);
 	else

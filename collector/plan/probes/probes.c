@@ -192,12 +192,12 @@ static json_t *node_json(const struct plan_node *node)
 
 	if (node->kind == NODE_TEXT) {
 		json = node->plain ? json_loads(node->text, JSON_DECODE_ANY, NULL) : NULL;
-		return json ? json : json_string(node->text);
+		return json ? json : json_from_text(node->text);
 	}
 	json = node->kind == NODE_MAP ? json_object() : json_array();
 	vec_for (item, &node->items) {
 		if (node->kind == NODE_MAP)
-			json_object_set_new(json, (*item)->key, node_json(*item));
+			json_set_new(json, (*item)->key, node_json(*item));
 		else
 			json_array_append_new(json, node_json(*item));
 	}
@@ -584,7 +584,7 @@ static json_t *checks_json(const struct plan_key *key, const void *at)
 
 	vec_for (probe, &plan->probes)
 		if (probe->kind == PROBE_CHECK)
-			json_object_set_new(map, probe->name, probe_json(probe));
+			json_set_new(map, probe->name, probe_json(probe));
 	return map;
 }
 

@@ -20,15 +20,16 @@ static int check_name(const char *name, struct err *err)
 		return err_set(err, ERR_USAGE, "expected a comma-separated list of index names");
 	/* POST /_scripts/_search would store a script, and other APIs do the like. */
 	if ((name[0] == '_' && strcmp(name, "_all") != 0) || !name[strspn(name, ".")])
-		return err_set(err, ERR_USAGE, "expected the name of an index, got '%.80s'", name);
+		return err_set(err, ERR_USAGE, "expected the name of an index, got '%s'",
+			       str_cut(name, 80));
 	/* The name is escaped, but a proxy may undo that: shop/_doc/_search is a document. */
 	for (const char *c = name; *c; c++) {
 		if (*c == '/' && is_rounding(name, c))
 			continue;
 		if ((unsigned char)*c <= ' ' || strchr("/\\?#\"", *c))
 			return err_set(err, ERR_USAGE,
-				       "the name of an index cannot contain '%c', got '%.80s'", *c,
-				       name);
+				       "the name of an index cannot contain '%c', got '%s'", *c,
+				       str_cut(name, 80));
 	}
 	return 0;
 }
@@ -103,7 +104,7 @@ static json_t *read_body(const char *query, struct err *err)
 	json_t *body;
 
 	if (*first != '{') {
-		body = json_pack("{s:{s:{s:s}}}", "query", "query_string", "query", query);
+		body = json_build("{s:{s:{s:s}}}", "query", "query_string", "query", query);
 		if (!body || !*first || *first == '[')
 			err_set(err, ERR_USAGE,
 				"expected a JSON object, or a query such as title:shoe");
@@ -115,7 +116,7 @@ static json_t *read_body(const char *query, struct err *err)
 		return NULL;
 	}
 	if (is_bare_query(body))
-		return json_pack("{s:o}", "query", body);
+		return json_build("{s:o}", "query", body);
 	check_body(body, err);
 	return body;
 }

@@ -100,15 +100,15 @@ static int undo_session_or_record_by_hand(struct loop *loop, struct store *store
 		by_hand_record_rest(store, s->session_id, &consent->by_hand, left.text, err);
 	else if (s->owes_restore && !result.done_options.n &&
 		 variation_may_be_open(store, s->session_id))
-		err_set(err, left.code, "%.1500s; " VARIATION_WAYS_OUT, left.text);
+		err_set(err, left.code, "%s; " VARIATION_WAYS_OUT, str_cut(left.text, 1500));
 	else if (left.code != ERR_UNHEALED || loop_interrupted(loop))
 		err_set(err, left.code, "%s", left.text);
 	else
 		/* The text is cut, so that the way out fits into the error. */
 		err_set(err, ERR_UNHEALED,
-			"%.880s; if another heal cannot confirm your fix, record it with: rejoin "
+			"%s; if another heal cannot confirm your fix, record it with: rejoin "
 			"heal %s%s",
-			left.text, path.s,
+			str_cut(left.text, 880), path.s,
 			result.done_options.n ? result.done_options.s : " --done all");
 	str_done(&result.done_options);
 	return err->code;

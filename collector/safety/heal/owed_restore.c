@@ -5,6 +5,7 @@
 #include "collector/variant/variation.h"
 #include "lib/cli/out.h"
 #include "lib/mem.h"
+#include "lib/str.h"
 #include <inttypes.h>
 #include <stdio.h>
 
@@ -27,7 +28,7 @@ static void add_to_left(const char *text, struct err *err)
 	mem_auto char *before = mem_strdup(err->text);
 
 	*err = (struct err)ERR_INIT;
-	err_set(err, ERR_UNHEALED, "%.500s%s%s", before, before[0] ? "; " : "", text);
+	err_set(err, ERR_UNHEALED, "%s%s%s", str_cut(before, 500), before[0] ? "; " : "", text);
 }
 
 void owed_restore_give_up(struct store *store, const struct open_session *session, struct err *err)
@@ -46,7 +47,7 @@ int owed_restore_run(struct loop *loop, struct store *store, const struct open_s
 
 	if (!variation_may_be_open(store, session->session_id))
 		return err->code;
-	snprintf(s.study_uuid, sizeof s.study_uuid, "%s", session->study_uuid);
+	str_format(s.study_uuid, sizeof s.study_uuid, "%s", session->study_uuid);
 	if (restore_cluster(&s, session, consent, err->code ? VARIATION_FAULT_LEFT : NULL,
 			    ret_foreign, &own)) {
 		mem_auto char *unrestored = variation_describe_unrestored(store, s.session_id);

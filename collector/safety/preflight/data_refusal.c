@@ -114,7 +114,7 @@ static void find_only_copies(const struct data_choice *choice, struct only_copie
 
 			if (json_array_size(copies) != 1 || !holder)
 				continue;
-			json_object_set_new(found->holders, holder, json_true());
+			json_set_new(found->holders, holder, json_true());
 			is_on_node |= str_same(holder, choice->node->id);
 		}
 		if (is_on_node && !found->index)

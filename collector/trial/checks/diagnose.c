@@ -3,6 +3,7 @@
 #include "collector/nodelog/relevant.h"
 #include "collector/nodelog/symptom.h"
 #include "collector/trial/state.h"
+#include "lib/utf8.h"
 #include <string.h>
 
 const char *const diagnosis_names[N_DIAGNOSES] = {
@@ -70,7 +71,7 @@ static void add_log_line(const char *log, const char *at, struct str *ret_text)
 	begin += strspn(begin, " \t");
 	n = strcspn(begin, "\n");
 	str_add(ret_text, ": ");
-	str_add_n(ret_text, begin, n < MOST ? n : MOST);
+	str_add_n(ret_text, begin, n < MOST ? n : utf8_fitting(begin, MOST));
 }
 
 static bool explain_if_logged(const char *log, enum symptom symptom, const char *meaning,

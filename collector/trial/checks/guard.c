@@ -18,7 +18,7 @@ struct guard {
 
 static void refuse(struct guard *guard, const char *why)
 {
-	guard->refusal = mem_printf(GUARD_REFUSAL, why);
+	guard->refusal = mem_printf(GUARD_REFUSAL(why));
 	loop_interrupt(guard->loop);
 }
 

@@ -1,4 +1,5 @@
 /* The member probes of a summary's JSON. summary.schema.json says what its fields mean. */
+#include "lib/format/json.h"
 #include "report/aggregate/probe_tally.h"
 #include "report/render/summary/summary.h"
 
@@ -6,9 +7,9 @@ static json_t *range_of(const struct probe_range *range)
 {
 	if (!range->n)
 		return json_null();
-	return json_pack("{sI so so so so}", "n", (json_int_t)range->n, "min",
-			 json_text_figure(range->least_s), "max", json_text_figure(range->most_s),
-			 "lo", json_text_figure(range->lo_s), "hi", json_text_figure(range->hi_s));
+	return json_build("{sI so so so so}", "n", (json_int_t)range->n, "min",
+			  json_text_figure(range->least_s), "max", json_text_figure(range->most_s),
+			  "lo", json_text_figure(range->lo_s), "hi", json_text_figure(range->hi_s));
 }
 
 static json_t *named_alerts_of(const struct recording *r, size_t group)
@@ -21,12 +22,12 @@ static json_t *named_alerts_of(const struct recording *r, size_t group)
 
 	probe_tally_alerts(&r->model, &r->grouping, group, &alerts);
 	vec_for (alert, &alerts)
-		json_array_append_new(list, json_pack("{ss ss sI so}", "name", alert->name, "began",
-						      causes[alert->cause], "trials",
-						      (json_int_t)alert->began.n, "first",
-						      alert->cause == ALERT_AFTER_FAULT
-							      ? range_of(&alert->began)
-							      : json_null()));
+		json_array_append_new(list, json_build("{ss ss sI so}", "name", alert->name,
+						       "began", causes[alert->cause], "trials",
+						       (json_int_t)alert->began.n, "first",
+						       alert->cause == ALERT_AFTER_FAULT
+							       ? range_of(&alert->began)
+							       : json_null()));
 	return list;
 }
 
@@ -38,7 +39,7 @@ static json_t *alerts_of(const struct recording *r, size_t group, const struct p
 
 	if (tally->kind != PROBE_ALERTS)
 		return json_null();
-	return json_pack(
+	return json_build(
 		"{sI sI sI so so so so}", "fired", (json_int_t)n_fired, "silent",
 		(json_int_t)n_silent, "unknown", (json_int_t)(tally->n_trials - n_fired - n_silent),
 		"first", range_of(&alerts->first), "before_outage_end", range_of(&alerts->before),
@@ -50,19 +51,18 @@ static json_t *probe_of(const struct recording *r, size_t group, const struct pr
 	json_t *answers = json_object(), *times = json_object();
 
 	for (enum probe_state state = PROBE_OK; state <= PROBE_UNKNOWN; state++)
-		json_object_set_new(answers, probe_state_names[state],
-				    json_integer(tally->n_answers[state]));
+		json_set_new(answers, probe_state_names[state],
+			     json_integer(tally->n_answers[state]));
 	for (enum probe_state state = PROBE_SLOW; state <= PROBE_FAILED; state++)
-		json_object_set_new(times, probe_state_names[state],
-				    range_of(&tally->totals[state]));
-	return json_pack("{sO ss ss sb sI sI sI so so so so so}", "factors",
-			 r->grouping.groups.v[group].factors, "name", tally->name, "kind",
-			 probe_kind_names[tally->kind], "required", tally->is_required, "trials",
-			 (json_int_t)tally->n_trials, "trials_failed", (json_int_t)tally->failed.n,
-			 "trials_unknown", (json_int_t)tally->gaps.n, "unknown_s",
-			 json_text_figure(tally->unknown_s), "slowest_s",
-			 json_text_figure(tally->slowest_s), "answers", answers, "times", times,
-			 "alerts", alerts_of(r, group, tally));
+		json_set_new(times, probe_state_names[state], range_of(&tally->totals[state]));
+	return json_build("{sO ss ss sb sI sI sI so so so so so}", "factors",
+			  r->grouping.groups.v[group].factors, "name", tally->name, "kind",
+			  probe_kind_names[tally->kind], "required", tally->is_required, "trials",
+			  (json_int_t)tally->n_trials, "trials_failed", (json_int_t)tally->failed.n,
+			  "trials_unknown", (json_int_t)tally->gaps.n, "unknown_s",
+			  json_text_figure(tally->unknown_s), "slowest_s",
+			  json_text_figure(tally->slowest_s), "answers", answers, "times", times,
+			  "alerts", alerts_of(r, group, tally));
 }
 
 json_t *summary_json_probes(const struct recording *recording)

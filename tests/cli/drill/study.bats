@@ -177,6 +177,25 @@ load study_common.bash
     [ "$(persistent)" = '{}' ]
 }
 
+@test "heal finds the hook's folder and log again if their names are not UTF-8, also from a moved recording" {
+    mkdir $'caf\xe9'
+    cd $'caf\xe9'
+    ln -s ../sim ../apply.sh .
+    hook_plan
+    touch hold-tuned
+    begin_study
+    wait_for test -e held
+    kill -KILL "$pid"
+    ends_with 137
+    mv s.sqlite s.sqlite-wal ..
+    rejoin heal ../s.sqlite > said 2>&1 3>&- &
+    pid=$!
+    wait_for grep -q 'hook of an earlier run' said
+    rm held
+    ends_with 0
+    [ "$(tail -n 3 applied | xargs)" = 'end tuned begin plain end plain' ]
+}
+
 @test "a hook runs on after limits.apply, and only --done all unlocks beside it" {
     hook_plan '.limits.apply = "2s"'
     touch hold-plain

@@ -118,9 +118,32 @@ static void nothing_that_a_terminal_obeys_is_left(void **state)
 	expect_shown("\u202eevil\u202c \u2066x\u2069 \u2065\u202f", "?evil? ?x? \u2065\u202f",
 		     "?evil? ?x? \u2065\u202f");
 	/* what looks like C1 within a character, and bytes that are none */
-	expect_shown("\u00dc\u4e2d\U0001f600 caf\xe9 \xe4\xb8",
-		     "\u00dc\u4e2d\U0001f600 caf\xe9 \xe4\xb8",
-		     "\u00dc\u4e2d\U0001f600 caf\xe9 \xe4\xb8");
+	expect_shown("\u00dc\u4e2d\U0001f600 caf\xe9 \xe4\xb8", "\u00dc\u4e2d\U0001f600 caf? ??",
+		     "\u00dc\u4e2d\U0001f600 caf? ??");
+}
+
+static void a_cut_splits_no_character(void **state)
+{
+	static const char text[] = "a\u00fc\u4e2d\U0001f600z";
+	static const size_t n_kept[] = {0, 1, 1, 3, 3, 3, 6, 6, 6, 6, 10, 11, 11};
+	char buffer[sizeof n_kept / sizeof *n_kept];
+
+	for (size_t n = 0; n < sizeof buffer; n++) {
+		assert_int_equal(str_format(buffer, n + 1, "%s", text), n >= strlen(text));
+		assert_int_equal(strlen(buffer), n_kept[n]);
+	}
+	assert_string_equal(str_cut(text, 5), "a\u00fc");
+	assert_string_equal(str_cut(text, 11), text);
+	assert_string_equal(str_cut("a\x80\x80\x80\x80z", 4), "a\x80\x80\x80");
+}
+
+static void a_quoted_word_is_utf8(void **state)
+{
+	static const char word[] = "\u00fc'\xe9";
+	str_auto struct str quoted = STR_INIT;
+
+	str_add_quoted(&quoted, word, strlen(word));
+	assert_string_equal(quoted.s, "'\u00fc'\\'''\"$(printf '\\351')\"''");
 }
 
 static void expect_list(size_t n, size_t n_most, const char *expected)
@@ -150,6 +173,8 @@ int main(void)
 		cmocka_unit_test(lists_end_with_and),
 		cmocka_unit_test(nearest),
 		cmocka_unit_test(starts),
+		cmocka_unit_test(a_cut_splits_no_character),
+		cmocka_unit_test(a_quoted_word_is_utf8),
 		cmocka_unit_test(nothing_that_a_terminal_obeys_is_left),
 	};
 

@@ -3,6 +3,7 @@
 #include "collector/inspect/logs/read/signs.h"
 #include "collector/inspect/logs/read/slice.h"
 #include "lib/format/secret.h"
+#include "lib/utf8.h"
 #include <ctype.h>
 #include <stdlib.h>
 #include <string.h>
@@ -101,7 +102,8 @@ static const char *error_in(struct past *past, struct log_slice line)
 	if (past->hides_names)
 		masked[problems_error_name_length(masked)] = '\0';
 	if (strlen(masked) > MOST_ERROR_BYTES)
-		memcpy(masked + MOST_ERROR_BYTES - strlen("..."), "...", sizeof "...");
+		memcpy(masked + utf8_fitting(masked, MOST_ERROR_BYTES - strlen("...")), "...",
+		       sizeof "...");
 	vec_push(&past->errors, past_text(masked));
 	return past->errors.v[past->errors.n - 1];
 }

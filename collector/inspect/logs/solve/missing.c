@@ -1,4 +1,5 @@
 #include "collector/inspect/logs/solve/solve.h"
+#include "lib/str.h"
 #include <inttypes.h>
 #include <stdio.h>
 #include <string.h>
@@ -41,9 +42,9 @@ static void warn_of_jumps(struct past *past)
 	if (!first)
 		return;
 	if (n > 1)
-		snprintf(more, sizeof more,
-			 "and it jumped %d more time%s after that, so at least %d elections are",
-			 n - 1, n == 2 ? "" : "s", n);
+		str_format(more, sizeof more,
+			   "and it jumped %d more time%s after that, so at least %d elections are",
+			   n - 1, n == 2 ? "" : "s", n);
 	past_warn(past,
 		  "between %s and %s the term jumped from %" PRId64 " to %" PRId64
 		  ", %s%s missing from these logs",
@@ -106,8 +107,8 @@ static void warn_of_longest_gap(struct past *past, const struct past_stretch *lo
 	if (n == 0)
 		return;
 	if (n > 1)
-		snprintf(times, sizeof times, " for more than a day on %d occasions, the longest",
-			 n);
+		str_format(times, sizeof times, " for more than a day on %d occasions, the longest",
+			   n);
 	past_warn(past, "%s logged nothing%s from %s to %s%s%s", longest->node, times,
 		  past_minute(longest->from_us, from), past_minute(longest->to_us, to),
 		  witness ? "; that period is covered by the log of "

@@ -45,16 +45,16 @@ static void add_if_new(struct sampler *sampler, struct sample sample, const char
 	json_t *family = json_object_get(sampler->families, family_key), *kinds;
 
 	if (!family) {
-		family = json_pack("{s:i, s:{}}", "number",
-				   (int)json_object_size(sampler->families), "kinds");
-		json_object_set_new(sampler->families, family_key, family);
+		family = json_build("{s:i, s:{}}", "number",
+				    (int)json_object_size(sampler->families), "kinds");
+		json_set_new(sampler->families, family_key, family);
 	}
 	kinds = json_object_get(family, "kinds");
 	if (json_object_get(kinds, kind_key))
 		return;
 	sample.family = (size_t)json_integer_value(json_object_get(family, "number"));
 	sample.kind = json_object_size(kinds);
-	json_object_set_new(kinds, kind_key, json_true());
+	json_set_new(kinds, kind_key, json_true());
 	vec_push(&sampler->samples, sample);
 }
 
@@ -254,8 +254,8 @@ static void judge_copy(struct checker *checker, const struct sample *sample,
 static struct response ask_about(const struct checker *checker, const struct sample *sample)
 {
 	mem_auto char *body = json_compact(
-		json_pack("{s:s, s:i, s:b, s:s}", "index", sample->index, "shard", sample->shard,
-			  "primary", sample->is_primary, "current_node", sample->node->id));
+		json_build("{s:s, s:i, s:b, s:s}", "index", sample->index, "shard", sample->shard,
+			   "primary", sample->is_primary, "current_node", sample->node->id));
 
 	return checker_ask_once(checker, EXPLAIN_PATH, body);
 }
@@ -347,8 +347,7 @@ void explain_check(struct checker *checker)
 
 	vec_for (node, &checker->nodes)
 		if (node->may_be_hit && node->id && shards_may_hold_replicas(node))
-			json_object_set_new(targets, node->id,
-					    json_integer(node - checker->nodes.v));
+			json_set_new(targets, node->id, json_integer(node - checker->nodes.v));
 	if (!json_object_size(targets))
 		return;
 	if (!checker->moment.has_master) {
