@@ -48,7 +48,7 @@ static const struct {
 	{"interrupted", EVENT(SIGNAL) | EVENT(SUSPEND) | EVENT(GUARD)},
 	{"the collector was killed", EVENT(KILL) | EVENT(DISK_FULL)},
 	{" also went down", EVENT(SECOND_CRASH)},
-	{" leaves it running", 0},
+	{" exited, although the fault", EVENT(SECOND_CRASH)},
 	{" also stopped responding", EVENT(SECOND_CRASH) | EVENT(DEAF_NODE)},
 	{"does not respond", NODE_AWAY | EVENT(DEAF_NODE) | NETWORK_GAPS},
 	{API_PATH "does not respond", EVENT(API_UNREADABLE) | EVENT(SSH_FAILS)},
