@@ -55,7 +55,7 @@ static void on_timer(void *arg)
 void keepalive_note_action(struct command_node *node, enum action action)
 {
 	keepalive_stop(node);
-	if (!node->command->has_long_faults || !node->command->plan->status.n)
+	if (!node->command->has_long_faults || !node->command->plan->templates[TEMPLATE_STATUS].n)
 		return;
 	/* A machine that is switched off has no connection to keep. */
 	if (action_undoes(action) || action == ACTION_VANISH)
