@@ -65,10 +65,23 @@ demo_is_refused() {
     [ "$(PATH=$PWD/bin "$root/.ci/libraries" compiler)" = clang-22 ]
 
     rm asked
+    stand_in gcc-16 'echo 16'
+    deps build
+    run -1 grep -e clang -e gcc-16 asked
+    [ "$(PATH=$PWD/bin "$root/.ci/libraries" compiler)" = gcc-16 ]
+
+    rm asked
     stand_in gcc 'echo 16.2.0'
     deps build
     run -1 grep clang asked
     [ "$(PATH=$PWD/bin "$root/.ci/libraries" compiler)" = gcc ]
+}
+
+@test "make help begins with the everyday targets, and lists each described target once" {
+    env -u MAKEFLAGS make -s -C "$root" help > said
+    [ "$(sed -n '2,/^$/p' said | awk '{ print $1 }' | xargs)" = 'all demo check test check-fast format install clean' ]
+    grep -x '  test  *run the tests with this name: T=plan' said
+    [ "$(awk '/^  / { print $1 }' said | sort)" = "$(sed -n 's/^\([a-z-]*\):.*## .*/\1/p' "$root/Makefile" | sort)" ]
 }
 
 @test "without the Python of .python-version, the tests name it and install nothing" {
