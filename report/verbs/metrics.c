@@ -70,10 +70,24 @@ static void add_group(struct str *out, const char *name, const struct recording 
 
 enum time_part { MIDPOINT, LOWER_BOUND, UPPER_BOUND };
 
-/* Without a sample, an alert on a long rebuild would miss one that was given up. */
-static bool is_not_rebuilt(const struct estimate *e, enum stats_figure figure)
+/* A figure that depends on a timeout is given by its lower bound, because an alert would miss it
+ * without a sample. That bound is infinite if a rebuild was given up. */
+static struct estimate_figure figure_of(const struct model *model, const struct group *group,
+					enum metric metric, enum stats_figure figure)
 {
-	return isinf(e->last_s) && (figure == STATS_MAX || estimate_is_beyond(e, figure));
+	const struct estimate *e = &group->estimates[metric];
+	struct estimate_figure of = e->of[figure];
+	vec_auto group_trials trials = {0};
+
+	if (estimate_is_beyond(e, figure) || (figure == STATS_MAX && e->n_censored)) {
+		of = (struct estimate_figure){.hi = INFINITY};
+		group_collect(model, group, metric, &trials);
+		vec_for (trial, &trials)
+			of.value = of.lo = fmax(of.lo, trial->lo);
+	} else if (estimate_is_lower_bound(e, figure)) {
+		of.hi = INFINITY;
+	}
+	return of;
 }
 
 static void add_figures(struct str *out, const struct recording *r, enum metric metric,
@@ -92,12 +106,12 @@ static void add_figures(struct str *out, const struct recording *r, enum metric 
 	vec_for (group, &r->grouping.groups)
 		for (size_t i = 0; i < sizeof figures / sizeof *figures; i++) {
 			const struct estimate *e = &group->estimates[metric];
-			const struct estimate_figure *of = &e->of[figures[i].figure];
-			const double parts[] = {[MIDPOINT] = of->value,
-						[LOWER_BOUND] = of->lo,
-						[UPPER_BOUND] = of->hi};
-			double value =
-				is_not_rebuilt(e, figures[i].figure) ? INFINITY : parts[part];
+			struct estimate_figure of =
+				figure_of(&r->model, group, metric, figures[i].figure);
+			const double parts[] = {[MIDPOINT] = of.value,
+						[LOWER_BOUND] = of.lo,
+						[UPPER_BOUND] = of.hi};
+			double value = parts[part];
 			bool is_few = e->n < STATS_FEW && figures[i].figure != STATS_MAX;
 
 			if (isnan(value) || is_few || compare_is_noop(&r->model, group))
