@@ -3,6 +3,7 @@
 #define REJOIN_SCHEMA_TYPES_METRIC_VALUE_H
 
 #include "lib/vec.h"
+#include "schema/types/fault.h"
 #include "schema/types/interval.h"
 #include "schema/types/metric.h"
 
@@ -22,6 +23,16 @@ struct metric_value {
 };
 
 typedef VEC(struct metric_value) metric_values;
+
+/* True for the rejoin of silenced nodes that never left the cluster: a survivor listed them right
+ * after the undo, and none saw them join. That time is recorded, but only measures the polls. */
+static inline bool metric_value_is_of_kept_member(const struct metric_value *value,
+						  const char *fault, int64_t n_joins)
+{
+	if (value->metric != METRIC_REJOIN || !fault_silences(fault))
+		return false;
+	return n_joins == 0 && value->lo_us == 0 && value->censored != CENSORED_RIGHT;
+}
 
 /* These make a value of the whole cluster. */
 

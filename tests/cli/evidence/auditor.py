@@ -149,6 +149,18 @@ def scatter_times(db, rng):
     db.commit()
 
 
+def keep_members(db, rng):
+    """Makes the faults pauses, in some of which the node never left the cluster."""
+    db.execute("UPDATE session SET tool_version = '2.1.0'")
+    db.execute("UPDATE arm SET fault = 'pause'")
+    for trial, in db.execute("SELECT trial_id FROM trial").fetchall():
+        if rng.random() < 0.4:
+            db.execute("UPDATE trial SET joins = ? WHERE trial_id = ?", (rng.choice([0, 0, 1]), trial))
+            db.execute("UPDATE metric SET lo_us = 0, hi_us = 9000, censored = -1"
+                       " WHERE trial_id = ? AND metric = 'rejoin'", (trial,))
+    db.commit()
+
+
 def random_probes(rng, trials):
     """Yields the lines of a script for add_probes.py. At most one trial was observed badly."""
     odd_trial = rng.choice(trials)
@@ -188,7 +200,7 @@ def compare_bounds(n):
     texts = [f"{name}.max<1s" for name in metrics if name != "masterless"]
     texts += [f"{name}=0" for name in [*counts, "failed_checks.web-shop"] if name != "incidents"]
     texts += [f"{name}.{figure}<1s" for name in ("rejoin", "first_alert") for figure in ("min", *audit.QUANTILES)]
-    texts += ["failed<9%", "censored<9%", "contested<9%"]
+    texts += ["failed<9%", "censored<9%", "contested<9%", "rejoin.min>1s", "rejoin.median>1s"]
     for seed in range(int(n)):
         rng, path = random.Random(seed), f"bounds-{seed}.sqlite"
         n_trials = [5, 7, 12, 13, 20, 30, 60, 61, 90, 370][seed % 10]
@@ -197,6 +209,8 @@ def compare_bounds(n):
                         f"--censored={rng.randint(0, 3)}"], check=True)
         db = sqlite3.connect(path)
         scatter_times(db, rng)
+        if seed % 3 == 2:
+            keep_members(db, rng)
         faulted = [trial for trial, in db.execute("SELECT DISTINCT trial_id FROM step")]
         db.close()
         subprocess.run([sys.executable, ROOT / "tests/cli/report/add_probes.py", path], check=True, text=True,

@@ -1,5 +1,6 @@
 #!/usr/bin/env bats
-# What reports and gate make of a failover that never ended. cli/evidence/released.bats has the verdicts.
+# What reports and gate make of a failover that never ended, and of a node that never left the cluster.
+# cli/evidence/released.bats has the verdicts.
 # shellcheck disable=SC2154 # run sets status and output
 
 setup() { cd "$BATS_TEST_TMPDIR" || return 1; }
@@ -43,4 +44,45 @@ lose_zones() {
     [ "$(judged zones 'failover.max<3s' --from fault_done)" = 'undecided 0' ]
     drill spared '' factors.target=non_master
     [ "$(judged spared 'failover.max<3s')" = 'undecided 0' ]
+}
+
+# n_rejoins NAME: how many rejoin times each set-up has
+n_rejoins() { rejoin summary "$1.sqlite" --metric rejoin --format json | jq '.. | objects | select(.metric? == "rejoin") | .n' | xargs; }
+
+@test "a node that never left the cluster has no rejoin time, and meets any upper limit" {
+    # Without a quorum, the cluster removes no node.
+    drill paused '' factors.fault=pause 'factors.target=[master,majority]' trials=3 limits.quorum_loss=2s \
+        'allow=[quorum_loss,unavailable_indices]'
+    [ "$(n_rejoins paused)" = '3 0' ]
+    rejoin summary paused.sqlite | grep 'In 3 trials, the node never left the cluster'
+    [ "$(judged paused 'rejoin.max<1ms')" = 'undecided 3, pass 3' ]
+    [ "$(judged paused 'rejoin.min>1m')" = 'fail 3, undecided 0' ]
+    [ "$(judged paused 'rejoin.median<1m' --by fault)" = 'pass 6' ]
+    [ "$(judged paused 'rejoin.max<1ms' --by fault)" = 'undecided 6' ]
+}
+
+@test "several victims that are never removed have no rejoin time, but restarted ones have" {
+    drill majority '' 'factors.fault=[kill,pause,partition]' factors.target=majority limits.quorum_loss=2s \
+        'allow=[quorum_loss,unavailable_indices]'
+    [ "$(n_rejoins majority)" = '1 0 0' ]
+}
+
+@test "after a fault of a given length, a limit on the rejoin is only met if no node has left" {
+    drill brief '' factors.fault=pause 'factors.for=[1s,10s]'
+    [ "$(n_rejoins brief)" = '0 0' ]
+    [ "$(judged brief 'rejoin.max<1m')" = 'undecided 0' ]
+    [ "$(judged brief 'rejoin.max<1ms' --where for=1s)" = 'pass 1' ]
+    [ "$(judged brief 'rejoin.min>1ms' --where for=1s)" = 'undecided 0' ]
+}
+
+@test "the line of a trial has a rejoin time only if the node was removed" {
+    simulate --script > said << 'END'
+$ cluster terminal
+$ run factors.fault=disk allow=[shared_disk]
+$ says , rejoin at most
+$ cluster terminal removal=60
+$ run factors.fault=disk allow=[shared_disk] factors.target=non_master
+$ says disk frozen: recovered
+$ omits , rejoin at most
+END
 }
