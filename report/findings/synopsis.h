@@ -6,7 +6,7 @@
 #include "report/aggregate/selection.h"
 
 struct synopsis_line {
-	const char *label; /* "drill", "ticket", "result", "verdict", "study", "decision",
+	const char *label; /* "drill", "ticket", "nodes", "result", "verdict", "study", "decision",
 			      "findings" or "warning" */
 	const char *text;  /* one line, safe to print */
 };
