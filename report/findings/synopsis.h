@@ -6,8 +6,8 @@
 #include "report/aggregate/selection.h"
 
 struct synopsis_line {
-	const char *label; /* "drill", "ticket", "nodes", "result", "verdict", "study", "decision",
-			      "findings" or "warning" */
+	const char *label; /* "drill", "ticket", "nodes", "result", "verdict", "study", "health",
+			      "decision", "findings" or "warning" */
 	const char *text;  /* one line, safe to print */
 };
 typedef VEC(struct synopsis_line) synopsis_lines;

@@ -19,6 +19,10 @@ int incidents_load(struct model *model, struct store *store, struct err *err);
 const char *incident_words(const char *kind);
 /* Returns what the reference says about a kind, or NULL if it does not list it. */
 const char *incident_meaning(const char *kind);
+/* Returns the detail after "In trial 3, " or "Outside the trials, ", without a full stop. */
+const char *incident_sentence(const struct model_incident *incident);
+/* Returns what follows the first of n incidents: " (and 2 more: see the incidents)", or "". */
+const char *incident_and_more(size_t n);
 
 /* Tells whether a poll was late or left out. The reported measurement error accounts for that. */
 bool incident_is_of_missed_polls(const char *kind);

@@ -48,3 +48,50 @@ names_nodes() {
     read_evidence
     [ "$(cat readme verify summary | grep -c 'fault hit\|faults hit')" -eq 0 ]
 }
+
+# add_incidents ROW...: each has a trial, a kind and a detail. Also writes the file audit.
+add_incidents() {
+    local row
+    for row in "$@"; do
+        sqlite3 drill.sqlite "INSERT INTO incident (study_id, n, trial_id, kind, detail) VALUES (1, 1, $row)"
+    done
+    python3 "$BATS_TEST_DIRNAME/../../seal/reseal.py" drill.sqlite
+    read_evidence
+    unwrapped python3 "$BATS_TEST_DIRNAME/../../../report/archive/audit.py" drill.tar.gz \
+        "$(sqlite3 drill.sqlite 'SELECT hex(head) FROM study_seal')" > audit
+    grep ' VERIFIED: the recording is unchanged' audit
+}
+
+# said_once TEXT FILE...
+said_once() {
+    local file
+    for file in "${@:2}"; do
+        [ "$(grep -oF "$1" "$file" | wc -l)" -eq 1 ]
+    done
+}
+
+@test "the auditor reads every period of red health in full" {
+    long="health was red for at least 4.7 s; indices $(seq -s ', ' -f 'logs-%g' 90) were unavailable, which the plan accepts"
+    hook='health was red for at least 3.0 s during hooks.before_trial; index solo was unavailable, which the plan accepts'
+    drill cluster 'run trials=2'
+    add_incidents
+    [ "$(cat readme verify audit | grep -c ' health ')" -eq 0 ]
+    add_incidents "2, 'health_red', '$long'" "NULL, 'health_red', '$hook'"
+    said_once "health In trial 2, $long." readme verify
+    said_once "Outside the trials, $hook." readme verify
+    said_once "In trial 2: \"$long\"." audit
+    said_once "Outside the trials: \"$hook\"." audit
+    grep -F "In trial 2, $long (and 1 more: see the incidents)." summary
+}
+
+@test "red health that fails a drill is said once, and a hook is not taken for a trial that was cut short" {
+    red='health was red for at least 3.0 s; index orders was unavailable, which the plan does not accept'
+    for trial in 1 NULL; do
+        drill cluster run
+        add_incidents "$trial, 'health_red', '$red'" "$trial, 'unplanned', '$red'"
+        unwrapped rejoin summary drill.sqlite > summary
+        said_once "$red" readme verify audit summary
+        rejoin gate drill.sqlite --format json | jq -r .warning | grep -F "$red"
+    done
+    grep -F "Outside the trials, $red." summary
+}
