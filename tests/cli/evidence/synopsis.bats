@@ -12,19 +12,19 @@ drill() {
 # unwrapped COMMAND...: its output as one line
 unwrapped() { "$@" | tr -s ' \n' ' '; }
 
-# read_evidence: writes the files readme, verify and summary
+# read_evidence: writes the files readme, verify.txt and summary.txt
 read_evidence() {
     rm -f drill.tar.gz
     rejoin archive drill.sqlite -o drill.tar.gz
     unwrapped tar -xOf drill.tar.gz --wildcards '*/README.txt' > readme
-    unwrapped rejoin verify drill.tar.gz > verify
-    unwrapped rejoin summary drill.sqlite --full > summary
+    unwrapped rejoin verify drill.tar.gz > verify.txt
+    unwrapped rejoin summary drill.sqlite --full > summary.txt
 }
 
 # names_nodes TEXT: all three have it
 names_nodes() {
     read_evidence
-    [ "$(grep -lF "nodes $1" readme verify summary | wc -l)" -eq 3 ]
+    [ "$(grep -lF "nodes $1" readme verify.txt summary.txt | wc -l)" -eq 3 ]
 }
 
 @test "the evidence names the nodes that were hit, and the master-eligible nodes that were not" {
@@ -46,7 +46,7 @@ names_nodes() {
     grep 'but never the master-eligible nodes [^.]*n4 and n5\.' readme
     drill 'cluster supervised' 'after 3 watch node n1 kill' 'watch --every 250ms --for 15s'
     read_evidence
-    [ "$(cat readme verify summary | grep -c 'fault hit\|faults hit')" -eq 0 ]
+    [ "$(cat readme verify.txt summary.txt | grep -c 'fault hit\|faults hit')" -eq 0 ]
 }
 
 # add_incidents ROW...: each has a trial, a kind and a detail. Also writes the file audit.
@@ -75,13 +75,13 @@ said_once() {
     hook='health was red for at least 3.0 s during hooks.before_trial; index solo was unavailable, which the plan accepts'
     drill cluster 'run trials=2'
     add_incidents
-    [ "$(cat readme verify audit | grep -c ' health ')" -eq 0 ]
+    [ "$(cat readme verify.txt audit | grep -c ' health ')" -eq 0 ]
     add_incidents "2, 'health_red', '$long'" "NULL, 'health_red', '$hook'"
-    said_once "health In trial 2, $long." readme verify
-    said_once "Outside the trials, $hook." readme verify
+    said_once "health In trial 2, $long." readme verify.txt
+    said_once "Outside the trials, $hook." readme verify.txt
     said_once "In trial 2: \"$long\"." audit
     said_once "Outside the trials: \"$hook\"." audit
-    grep -F "In trial 2, $long (and 1 more: see the incidents)." summary
+    grep -F "In trial 2, $long (and 1 more: see the incidents)." summary.txt
 }
 
 @test "red health that fails a drill is said once, and a hook is not taken for a trial that was cut short" {
@@ -89,9 +89,9 @@ said_once() {
     for trial in 1 NULL; do
         drill cluster run
         add_incidents "$trial, 'health_red', '$red'" "$trial, 'unplanned', '$red'"
-        unwrapped rejoin summary drill.sqlite > summary
-        said_once "$red" readme verify audit summary
+        unwrapped rejoin summary drill.sqlite > summary.txt
+        said_once "$red" readme verify.txt audit summary.txt
         rejoin gate drill.sqlite --format json | jq -r .warning | grep -F "$red"
     done
-    grep -F "Outside the trials, $red." summary
+    grep -F "Outside the trials, $red." summary.txt
 }

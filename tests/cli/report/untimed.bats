@@ -31,10 +31,10 @@ lose_zones() {
     [ "$(rejoin summary zones.sqlite | grep '^3 master-eligible, kill  *2 ' | grep -o '≥ 5\.' | wc -l)" -eq 2 ]
     rejoin list zones.sqlite | grep ' ≥ 5\.'
     rejoin list zones.sqlite --format csv | grep ',2,timed out,'
-    rejoin metrics zones.sqlite > metrics
-    grep '^rejoin_usable_seconds.*"worst"} 5\.' metrics
-    grep '^rejoin_usable_lower_bound_seconds.*"worst"} 5\.' metrics
-    grep '^rejoin_usable_upper_bound_seconds.*"worst"} +Inf' metrics
+    rejoin metrics zones.sqlite > prom
+    grep '^rejoin_usable_seconds.*"worst"} 5\.' prom
+    grep '^rejoin_usable_lower_bound_seconds.*"worst"} 5\.' prom
+    grep '^rejoin_usable_upper_bound_seconds.*"worst"} +Inf' prom
 }
 
 @test "a drill that does not time failovers gets no such bound" {
