@@ -7,7 +7,7 @@ enum { MINUTE_S = 60, HOUR_S = 3600 };
 
 static struct quantity format_size(double bytes, double (*to_whole)(double))
 {
-	struct quantity text;
+	struct quantity text = {};
 
 	if (bytes < 1e6) /* A few bytes must not read as none. */
 		str_format(text.s, sizeof text.s, "%.0f kB", ceil(bytes / 1e3));
@@ -35,7 +35,7 @@ struct quantity quantity_size_rounded_up(double bytes)
 struct quantity quantity_time(int64_t us)
 {
 	double seconds = (double)us / 1e6;
-	struct quantity text;
+	struct quantity text = {};
 
 	if (!us || fmod(seconds, MINUTE_S) != 0)
 		str_format(text.s, sizeof text.s, "%.6g s", seconds);
@@ -48,7 +48,7 @@ struct quantity quantity_time(int64_t us)
 
 struct quantity quantity_time_rounded_down(double seconds)
 {
-	struct quantity text;
+	struct quantity text = {};
 
 	if (seconds < 5 * MINUTE_S)
 		str_format(text.s, sizeof text.s, "%.0f s", floor(seconds));

@@ -1,7 +1,7 @@
 #!/usr/bin/env bats
 # Studies of an existing cluster, where they need real signals, processes or files. The simulator has the rest.
 # bats file_tags=thorough
-# shellcheck disable=SC2016,SC2154 # for the inner shell; sim_start's and bats's
+# shellcheck disable=SC2016,SC2154,SC2030,SC2031 # for the inner shell; sim_start's and bats's; what a test changes is its own
 bats_require_minimum_version 1.5.0
 load study_common.bash
 
