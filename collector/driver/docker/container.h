@@ -50,6 +50,7 @@ struct docker_container {
 		DOCKER_UNHEALTHY
 	} health;
 	int64_t health_check_us; /* the longest time between two results of that check */
+	int64_t stop_timeout_us; /* its own, as from stop_grace_period; 0: it has none */
 	/* Why it cannot be taken off its networks and back: "uses the network of its machine".
 	 * NULL: it can. */
 	const char *cannot_vanish;
