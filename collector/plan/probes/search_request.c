@@ -2,6 +2,7 @@
 #include "lib/format/json.h"
 #include "lib/mem.h"
 #include "lib/str.h"
+#include "lib/utf8.h"
 #include <string.h>
 
 /* ---- the index ---- */
@@ -105,7 +106,7 @@ static json_t *read_body(const char *query, struct err *err)
 
 	if (*first != '{') {
 		body = json_build("{s:{s:{s:s}}}", "query", "query_string", "query", query);
-		if (!body || !*first || *first == '[')
+		if (!utf8_is_valid(query) || !*first || *first == '[')
 			err_set(err, ERR_USAGE,
 				"expected a JSON object, or a query such as title:shoe");
 		return body;
