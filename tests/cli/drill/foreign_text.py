@@ -163,11 +163,15 @@ def hooks(case):
 
 def commands(case):
     complain = case.printing(case.text(MESSAGE_BYTES))
-    service = case.wrap_service(f"if [ $1 = start ] && mkdir $0.failed; then {complain} >&2; exit 1; fi")
+    # The node stays down until the check has seen that.
+    seen = pathlib.Path("seen").absolute()
+    service = case.wrap_service(f"while [ $1 = start ] && [ ! -e {seen} ]; do sleep 0.02; done\n"
+                                f"if [ $1 = start ] && mkdir $0.failed; then {complain} >&2; exit 1; fi")
     are_all_up = " && ".join(f"test -e {case.sim}/up-{node}" for node in ("n1", "n2", "n3"))
     events = case.drill(*service, f"cluster.command.logs=[sh, -c, '{complain}']", "probe.checks.shop.required=true",
                         "probe.checks.shop.every=200ms",
-                        f"probe.checks.shop.command={are_all_up} || {{ {complain} >&2; exit 1; }}", code=1)
+                        f"probe.checks.shop.command={are_all_up} || {{ touch {seen}; {complain} >&2; exit 1; }}",
+                        code=1)
     assert "shop" in events["trial"]["probe_failed"]
     assert "exit code 1: x" in case.said
 
