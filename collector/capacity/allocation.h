@@ -99,7 +99,7 @@ struct allocation_responses {
 	const json_t *nodes;	       /* /_nodes/settings */
 	const json_t *settings;	       /* /_cluster/settings, after settings_use_master */
 	const json_t *metadata;	       /* node_api_rebuild_rules_path */
-	const json_t *routing;	       /* ROUTING_PATH, for the copies that are not active */
+	const json_t *routing;	       /* ROUTING_PATH, for inactive copies and search replicas */
 	const char *product, *version; /* of the node that has responded */
 };
 
@@ -109,9 +109,10 @@ struct allocation {
 	struct allocation_node *nodes; /* in the order of storage->nodes */
 	VEC(struct allocation_index) indices;
 	VEC(struct allocation_policy) policies;
-	/* These two are in the order of storage->copies. */
+	/* These three are in the order of storage->copies. */
 	size_t *index_of_copy;
-	size_t *n_wanted; /* the copies of its shard, including those that are not active */
+	bool *is_counted; /* Otherwise see response_is_extra_search_replica. */
+	size_t *n_wanted; /* the counted copies of its shard, including those that are not active */
 	VEC(struct allocation_awareness) awareness;
 	enum watermark_mode watermarks;
 	bool balances_bytes; /* Otherwise the master balances only the number of shards. */
@@ -145,6 +146,16 @@ allocation_index_of(const struct allocation *allocation, const struct storage_co
 
 	return &allocation->indices.v[index];
 }
+
+static inline bool allocation_counts_copy(const struct allocation *allocation,
+					  const struct storage_copy *copy)
+{
+	return allocation->is_counted[copy - allocation->storage->copies.v];
+}
+
+/* Returns how many counted copies of this copy's shard are active. */
+size_t allocation_count_active(const struct allocation *allocation,
+			       const struct storage_copy *copy);
 
 enum same_host { HOSTS_DIFFER, HOST_MAY_BE_SAME, HOST_IS_SAME };
 enum same_host allocation_compare_hosts(const struct allocation *allocation, size_t node,
@@ -191,7 +202,8 @@ void allowed_done(struct allowed *allowed);
 const allocation_nodes *allowed_list_suitable(struct allowed *allowed, size_t policy);
 /* Returns how many copies of this copy's shard the cluster would keep. */
 size_t allowed_count_wanted(struct allowed *allowed, const struct storage_copy *copy);
-/* Replaces *ret_holders with the remaining nodes that have an active copy of that shard. */
+/* Replaces *ret_holders with the remaining nodes that have an active, counted copy of that
+ * shard. */
 void allowed_list_holders(const struct allowed *allowed, const struct storage_copy *copy,
 			  allocation_nodes *ret_holders);
 /* Replaces *ret_nodes with the nodes that may take one more copy beside these holders. */

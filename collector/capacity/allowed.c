@@ -99,7 +99,8 @@ void allowed_list_holders(const struct allowed *allowed, const struct storage_co
 {
 	ret_holders->n = 0;
 	vec_for (other, &copy->of_shard)
-		if (!allowed->is_down[other->node])
+		if (!allowed->is_down[other->node] &&
+		    allocation_counts_copy(allowed->allocation, other))
 			vec_push(ret_holders, other->node);
 }
 

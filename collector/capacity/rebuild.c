@@ -200,6 +200,12 @@ static void note_transfer(struct estimator *e, const struct storage_copy *copy,
 
 /* ---- placing all copies ---------------------------------------------------------------------- */
 
+/* The estimate leaves out search replicas, which only move among search nodes. */
+static bool is_lost_copy(const struct estimator *e, const struct storage_copy *copy)
+{
+	return e->nodes[copy->node].is_lost && allocation_counts_copy(e->allocation, copy);
+}
+
 /* The target of a running move has its room reserved, so it stands in for the lost copy. */
 static bool is_moving_to_any(const struct estimator *e, const struct storage_copy *copy,
 			     const rebuild_nodes *nodes)
@@ -207,7 +213,8 @@ static bool is_moving_to_any(const struct estimator *e, const struct storage_cop
 	if (!copy->incoming)
 		return false;
 	/* This shard lacked a copy before the loss, so the incoming one is needed as well. */
-	if (e->allocation->n_wanted[copy - e->storage->copies.v] > copy->of_shard.n)
+	if (e->allocation->n_wanted[copy - e->storage->copies.v] >
+	    allocation_count_active(e->allocation, copy))
 		return false;
 	vec_for (node, nodes)
 		if (*node == copy->incoming->node)
@@ -233,7 +240,7 @@ static void add_shard_to_limits(struct estimator *e, const struct storage_copy *
 	if (allowed_list_nodes(&e->allowed, first, &holders, &nodes) != OBSTACLE_NONE)
 		return;
 	vec_for (copy, &first->of_shard)
-		n_lost += e->nodes[copy->node].is_lost;
+		n_lost += is_lost_copy(e, copy);
 	n_lost = MIN(n_lost, n_wanted - holders.n);
 	limits_add_shard(&e->limits, first, MIN(n_lost, nodes.n), &holders, &nodes);
 }
@@ -249,7 +256,7 @@ static void place_shard(struct estimator *e, const struct storage_copy *first)
 		enum obstacle obstacle;
 		size_t node;
 
-		if (!e->nodes[copy->node].is_lost)
+		if (!is_lost_copy(e, copy))
 			continue;
 		if (!has_source(e, copy, &holders)) {
 			count_copy(&e->result.without_source, copy);
@@ -285,9 +292,9 @@ static void place_shard(struct estimator *e, const struct storage_copy *first)
 static bool is_first_lost_copy(const struct estimator *e, const struct storage_copy *copy)
 {
 	for (const struct storage_copy *other = copy->of_shard.v; other < copy; other++)
-		if (e->nodes[other->node].is_lost)
+		if (is_lost_copy(e, other))
 			return false;
-	return true;
+	return is_lost_copy(e, copy);
 }
 
 static int largest_first(const void *one, const void *other)

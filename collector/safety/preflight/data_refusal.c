@@ -110,9 +110,10 @@ static void find_only_copies(const struct data_choice *choice, struct only_copie
 		bool is_on_node = false;
 
 		json_object_foreach (json_object_get(index, "shards"), number, copies) {
-			const char *holder = json_text_at(json_array_get(copies, 0), "node");
+			json_auto_t *counted = response_counted_copies(copies);
+			const char *holder = json_text_at(json_array_get(counted, 0), "node");
 
-			if (json_array_size(copies) != 1 || !holder)
+			if (json_array_size(counted) != 1 || !holder)
 				continue;
 			json_set_new(found->holders, holder, json_true());
 			is_on_node |= str_same(holder, choice->node->id);

@@ -63,6 +63,16 @@ END
     results 0 fits '.placement = {}'
 }
 
+@test "a search replica is no copy, except in a search-only index" {
+    layout+=' | .version = "3.3.0" | .nodes.s1.roles = "search"'
+    results 1 'n3=data_loss n1=fits n2=fits' '.placement.logs += [["n3", "?s1"]]'
+    results 0 fits '.placement.logs += [["n3", "n1", "?s1"]]'
+    results 0 fits '.placement.logs += [["?n3", "?n1"]]'
+    # Nor does it stand in for the replica of an index that expands.
+    results 0 fits '.placement.logs = [["n1", "n2", "?s1"]] | .indices.logs.settings.auto_expand_replicas = "0-1"'
+    row_of n1 '.minimum_time_s > 0'
+}
+
 @test "--allow data_loss judges the other copies, and still shows the loss" {
     layout+=' | .placement.logs += [["n3"]]'
     results 1 'n3=data_loss n1=fits n2=fits' .

@@ -6,6 +6,8 @@ load transcript.bash
 
 @test "check: would a node come back?" { has_transcript come_back; }
 
+@test "check: which indices could turn red?" { has_transcript last_copies; }
+
 @test "check: shards that are too large to come back" { has_transcript large_shards; }
 
 @test "check: the loss of a data node" { has_transcript lost_nodes; }

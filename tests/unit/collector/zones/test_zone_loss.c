@@ -113,6 +113,22 @@ static void only_usable_copies_count(void **state)
 		    "if n4 is in another zone: 2 of 3 ");
 }
 
+#define SHARD(copies) "'shop': {'shards': {'0': [" copies "]}}"
+#define COPY(node) "{'state': 'STARTED', 'node': '" node "', 'searchOnly': false}"
+#define SEARCH_REPLICA(node) "{'state': 'STARTED', 'node': '" node "', 'searchOnly': true}"
+
+static void a_search_replica_counts_only_without_a_primary(void **state)
+{
+	static const char voters[] = "'1', '2', '3'";
+
+	expect_loss(voters, NULL, SHARD(COPY("1") "," SEARCH_REPLICA("2")), "index shop would");
+	expect_loss(voters, NULL, SHARD(COPY("1") "," COPY("3") "," SEARCH_REPLICA("2")),
+		    "is safe");
+	expect_loss(voters, NULL, SHARD(COPY("2") "," SEARCH_REPLICA("1")), "is safe");
+	expect_loss(voters, NULL, SHARD(SEARCH_REPLICA("1")), "index shop would");
+	expect_loss(voters, NULL, SHARD(SEARCH_REPLICA("1") "," SEARCH_REPLICA("2")), "is safe");
+}
+
 static void expect_move(struct layout *layout, const char *third_voter, const char *expected)
 {
 	const char *first[] = {"n1", "n2", "n3"}, *later[] = {"n1", "n2", third_voter};
@@ -148,6 +164,7 @@ int main(void)
 		cmocka_unit_test(a_quorum_is_not_always_enough),
 		cmocka_unit_test(a_voter_that_has_left_does_not_stay),
 		cmocka_unit_test(only_usable_copies_count),
+		cmocka_unit_test(a_search_replica_counts_only_without_a_primary),
 		cmocka_unit_test(a_moved_vote_is_not_called_safe_without_its_zone),
 	};
 
