@@ -9,6 +9,7 @@
 #ifndef REJOIN_COLLECTOR_ZONES_ZONE_LOSS_H
 #define REJOIN_COLLECTOR_ZONES_ZONE_LOSS_H
 
+#include "collector/plan/red_indices.h"
 #include "collector/zones/layout.h"
 
 /* Its texts belong to the layout. */
@@ -25,7 +26,7 @@ struct zone_loss {
 	bool depends_on_votes;
 
 	bool are_copies_known;
-	layout_names indices; /* that lose all copies of a shard; sorted, hidden ones last */
+	red_indices_names indices; /* that lose all copies of a shard; sorted, hidden ones last */
 
 	/* Nodes of unknown zone. The loss would be worse if they were in this one. */
 	layout_names depends_on_nodes;
@@ -42,7 +43,11 @@ bool zone_loss_is_harmless(const struct zone_loss *loss);
 void zone_loss_describe(const struct zone_loss *loss, struct str *text);
 /* Adds the sentence for depends_on_votes. */
 void zone_loss_describe_votes(const struct zone_loss *loss, struct str *text);
-/* Returns true if a drill of this plan must not take the zone, and adds why and what to do. */
+/* Returns true if a drill of this plan must not take the zone, and adds why and what to do. at_risk
+ * has the lost indices of all zones that the drill may take, so that one setting accepts them. */
+bool zone_loss_prevents_drill(const struct zone_loss *loss, const struct plan *plan,
+			      const red_indices_names *at_risk, struct str *ret_why);
+/* The same before each fault. Its sentence is short enough to be recorded. */
 bool zone_loss_is_refused(const struct zone_loss *loss, const struct plan *plan,
 			  struct str *ret_why);
 
