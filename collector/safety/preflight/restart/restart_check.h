@@ -4,7 +4,8 @@
  * Begin with the table in restart_check.c, which has one row per check. The checks are in
  * the other files of this folder, one for each subject, and they query the cluster through
  * checker.c without changing it. If a check is impossible because a privilege or an API is missing,
- * it is reported as not checked. That blocks a drill only if data is at risk (see hosting.c).
+ * it is reported as not checked. That blocks a drill only if data is at risk (see hosting.c
+ * and shards.c).
  *
  * These checks run before every stop. A check that is needed only once belongs in fitness.c. */
 #ifndef REJOIN_COLLECTOR_SAFETY_PREFLIGHT_RESTART_RESTART_CHECK_H
