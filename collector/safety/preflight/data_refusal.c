@@ -2,6 +2,7 @@
  * out, or NULL. The plan refuses pods, and the gate refuses a yellow cluster. */
 #include "collector/cluster/api/response.h"
 #include "collector/safety/preflight/data_choice.h"
+#include "collector/safety/preflight/ready_lines.h"
 #include "lib/format/json.h"
 #include <strings.h>
 
@@ -197,8 +198,8 @@ static char *refuse_lack_of_space(const struct data_choice *choice)
 		return NULL;
 	cause = rebuild_describe_space(&choice->inputs.allocation, &choice->rebuild);
 	return mem_printf("%s, so " DATA_REFUSAL_SPACE_RISK
-			  "; free some space, or accept the risk with allow: [unassigned_shards]",
-			  cause);
+			  "; free some space, or accept the risk with allow: [unassigned_shards]%s",
+			  cause, ready_note_on_accepting(choice->session));
 }
 
 /* Neither the watermarks nor rejoin would notice that such a disk fills up. */
@@ -212,8 +213,8 @@ static char *refuse_virtual_disks(const struct data_choice *choice)
 		return NULL;
 	cause = rebuild_describe_virtual_disks(&choice->inputs.allocation, &choice->rebuild);
 	return mem_printf("%s, so " DATA_REFUSAL_VIRTUAL_RISK "; check that space yourself, and "
-			  "accept the risk with allow: [unassigned_shards]",
-			  cause);
+			  "accept the risk with allow: [unassigned_shards]%s",
+			  cause, ready_note_on_accepting(choice->session));
 }
 
 char *data_refusal_find(const struct data_choice *choice)

@@ -1,4 +1,5 @@
 #include "collector/safety/preflight/ready_lines.h"
+#include "collector/cluster/session.h"
 
 enum { MAX_NAMES = 10 }; /* in a line */
 
@@ -41,6 +42,11 @@ enum ready_verdict ready_worst_from(const ready_lines *lines, size_t first)
 void ready_add_list(struct str *text, const char *const *names, size_t n)
 {
 	str_add_list(text, names, n, MAX_NAMES);
+}
+
+const char *ready_note_on_accepting(const struct session *session)
+{
+	return session->study_id && !session->is_heal ? ", which needs a new drill" : "";
 }
 
 const struct ready_line *ready_find_obstacle(const ready_lines *lines)

@@ -6,6 +6,8 @@
 #include "lib/str.h"
 #include "lib/vec.h"
 
+struct session;
+
 /* How a line stands under a heading. */
 enum ready_style {
 	READY_PLAIN,
@@ -39,6 +41,9 @@ void ready_take(ready_lines *lines, enum ready_verdict verdict, char *text); /* 
 void ready_done(ready_lines *lines);
 /* Adds "n1", "n1 and n2", "n1, n2 and n3", and so on. A long list ends with "and 4 more". */
 void ready_add_list(struct str *text, const char *const *names, size_t n);
+/* Returns what to say after the advice to accept a risk: nothing, unless the drill has begun.
+ * Accepting a risk changes the plan, so --resume would refuse it. */
+const char *ready_note_on_accepting(const struct session *session);
 /* Returns the two characters that mark such lines in the list of checks: "ok", "!!". NULL for those
  * that stand apart, under a heading. */
 const char *ready_sign(enum ready_verdict verdict);
