@@ -1,3 +1,4 @@
+#include "collector/cluster/api/response.h"
 #include "collector/trial/checks/guard.h"
 #include "collector/trial/data_node.h"
 #include "collector/trial/result.h"
@@ -37,7 +38,8 @@ void rebuild_result_add_row(struct trial *t)
 							     .fullest_used_bytes = -1,
 							     .fullest_total_bytes = -1};
 	if (writer)
-		row.had_write_copy = data_choice_holds_index(choice, write_probe_index(writer));
+		row.had_write_copy = response_has_copy_on(
+			choice->inputs.routing, write_probe_index(writer), choice->node->id);
 	store_add_rebuild(t->session->store, &row, &t->err);
 	if (t->rebuild.has_found_moves)
 		trial_incident(t, INCIDENT_ALREADY_MOVING, 1, -1, DATA_NODE_ALREADY_MOVING,

@@ -104,5 +104,7 @@ double routing_due_share(int node);	 /* of its disk, once they have ended */
 /* Returns false if the request is not about shards. The status is 0 while it waits. */
 bool routing_respond(const struct request *request, struct str *ret_body, int *ret_status);
 void routing_add_table(const struct request *request, struct str *body);
+/* Adds a line to the transcript for each shard of the indices whose names begin like this. */
+void routing_show_copies(char *prefix);
 
 #endif

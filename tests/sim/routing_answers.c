@@ -5,7 +5,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-enum { OK = 200, BAD_REQUEST = 400, NOT_FOUND = 404, DOCUMENT_BYTES = 1000000 };
+enum { OK = 200, BAD_REQUEST = 400, FORBIDDEN = 403, NOT_FOUND = 404, DOCUMENT_BYTES = 1000000 };
 
 static const char *comma(const struct str *body)
 {
@@ -78,6 +78,21 @@ void routing_add_table(const struct request *request, struct str *body)
 		end = "}}";
 	}
 	str_addf(body, "%s}}}", end);
+}
+
+void routing_show_copies(char *prefix)
+{
+	each_routed_shard (shard) {
+		str_auto struct str line = STR_INIT;
+
+		if (!str_starts(routing_index_of(shard)->name, prefix))
+			continue;
+		str_add(&line, "copies on");
+		each_node (i)
+			if (shard->started & NODE_BIT(i))
+				str_addf(&line, " n%d", i + 1);
+		transcript_add_line(line.s, NO_NODE);
+	}
 }
 
 /* ---- statistics ---- */
@@ -253,6 +268,8 @@ static int explain(const struct request *request, struct str *body)
 
 /* ---- the probes' indices ---- */
 
+#define TIER_PREFERENCE "routing.allocation.include._tier_preference"
+
 /* Adds the settings below value as words such as " a.b=c". */
 static void add_settings(struct str *line, const char *name, json_t *value)
 {
@@ -267,6 +284,8 @@ static void add_settings(struct str *line, const char *name, json_t *value)
 	}
 	if (json_is_string(value))
 		str_addf(line, " %s=%s", name, json_string_value(value));
+	if (json_is_null(value))
+		str_addf(line, " %s=", name);
 	if (json_is_integer(value))
 		str_addf(line, " %s=%d", name, (int)json_integer_value(value));
 }
@@ -280,6 +299,8 @@ static void create_index(const char *name, const char *body)
 	str_addf(&line, "%s 0 ?,?", name);
 	while (--n_shards > 0)
 		str_add(&line, " ?,?");
+	/* Elasticsearch 8 does this to every new index. */
+	str_add(&line, " " TIER_PREFERENCE "=data_content");
 	add_settings(&line, "", json_object_get(asked, "settings"));
 	layout_describe_index(line.s);
 }
@@ -327,6 +348,21 @@ static int change_index(const struct request *request, struct str *body)
 	return OK;
 }
 
+static int update_settings(const struct request *request, struct str *body)
+{
+	mem_auto char *name = mem_strndup(request->path + 1, strcspn(request->path + 1, "/"));
+	json_auto_t *asked = json_loads(request->body, 0, NULL);
+	str_auto struct str line = STR_INIT;
+
+	if (sim->scenario.has_narrow_role)
+		return FORBIDDEN;
+	str_add(&line, name);
+	add_settings(&line, "", asked);
+	layout_describe_index(line.s);
+	str_add(body, "{\"acknowledged\":true}");
+	return OK;
+}
+
 bool routing_respond(const struct request *request, struct str *ret_body, int *ret_status)
 {
 	const char *path = request->path;
@@ -341,6 +377,8 @@ bool routing_respond(const struct request *request, struct str *ret_body, int *r
 		*ret_status = explain(request, ret_body);
 	else if (is_change && str_starts(path, "/rejoin-drill-") && !strchr(path + 1, '/'))
 		*ret_status = change_index(request, ret_body);
+	else if (is_change && str_starts(path, "/rejoin-drill-") && strstr(path, "/_settings"))
+		*ret_status = update_settings(request, ret_body);
 	else
 		return false;
 	return true;

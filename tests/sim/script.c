@@ -185,6 +185,8 @@ static void set_property(struct scenario *s, const char *key, const char *value)
 		s->stall_us = us_of(value);
 	else if (str_same(key, "always_moves"))
 		s->always_moves = true;
+	else if (str_same(key, "narrow_role"))
+		s->has_narrow_role = true;
 	else if (str_same(key, "rebuilds"))
 		s->rebuilds = true;
 	else if (str_same(key, "until_rebuilt"))
@@ -673,6 +675,7 @@ static const struct {
 	{"data", layout_describe_nodes},
 	{"index", layout_describe_index},
 	{"setting", layout_describe_setting},
+	{"copies", routing_show_copies},
 	{"capacity", show_capacity},
 };
 

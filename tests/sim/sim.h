@@ -259,10 +259,11 @@ struct scenario {
 	/* Only with routing.c. stall_us applies to its moves too. */
 	bool rebuilds;
 	int64_t first_move_us, move_gap_us; /* from a join, or from a move, to the next move */
-	bool has_detours;    /* Moves to a node alternate with moves between the others. */
-	int64_t churn_us;    /* between two cluster states of the application; 0: it causes none */
-	bool awaits_rebuild; /* The plan has factors.until. */
-	int named_node;	     /* by factors.node: its number plus one; 0: none */
+	bool has_detours;     /* Moves to a node alternate with moves between the others. */
+	bool has_narrow_role; /* It may not change the settings of an index. */
+	int64_t churn_us;     /* between two cluster states of the application; 0: it causes none */
+	bool awaits_rebuild;  /* The plan has factors.until. */
+	int named_node;	      /* by factors.node: its number plus one; 0: none */
 	int64_t rebuild_limit_us;
 	enum rebuild_end obstacle; /* is meant to cause this end */
 	int64_t obstacle_us;	   /* after the fault */

@@ -83,3 +83,11 @@ bool blast_radius_may_hit(const struct plan *plan, const struct plan_arm *arm, i
 		return false;
 	return host->master_eligible;
 }
+
+bool blast_radius_includes(const struct plan *plan, int cluster, const struct plan_host *host)
+{
+	vec_for (arm, &plan->arms)
+		if (blast_radius_may_hit(plan, arm, cluster, host, plan_host_is_voting_only(host)))
+			return true;
+	return false;
+}

@@ -22,5 +22,7 @@ enum master_hit blast_radius_master_hit(const struct plan *plan, int cluster);
 /* True if the arm may hit this host of the cluster. */
 bool blast_radius_may_hit(const struct plan *plan, const struct plan_arm *arm, int cluster,
 			  const struct plan_host *host, bool is_voting_only);
+/* True if any arm may. */
+bool blast_radius_includes(const struct plan *plan, int cluster, const struct plan_host *host);
 
 #endif

@@ -49,10 +49,7 @@ static bool may_hit_node(const struct driver *driver, int cluster, int node)
 
 	if (plan_spare_rank(plan, host->name) >= 0)
 		return true;
-	vec_for (arm, &plan->arms)
-		if (blast_radius_may_hit(plan, arm, cluster, host, plan_host_is_voting_only(host)))
-			return true;
-	return false;
+	return blast_radius_includes(plan, cluster, host);
 }
 
 typedef VEC(const char *) node_names;

@@ -15,6 +15,9 @@ load transcript.bash
 @test "probes" { has_transcript probes; }
 
 # bats test_tags=thorough
+@test "which nodes get a copy of the write probe's index" { has_transcript write_copies; }
+
+# bats test_tags=thorough
 @test "logs and counters" { has_transcript logs; }
 
 # bats test_tags=thorough

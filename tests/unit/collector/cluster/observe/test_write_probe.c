@@ -71,7 +71,7 @@ static void make_index(struct rig *rig)
 {
 	struct err err = ERR_INIT;
 
-	assert_int_equal(write_probe_make_index(rig->w, &err), 0);
+	assert_int_equal(write_probe_make_index(rig->w, NULL, &err), 0);
 }
 
 static void assert_adds_up(const struct rig *rig)
@@ -218,7 +218,7 @@ static void nobody_can_tell(void **state)
 	assert_int_not_equal(write_probe_remove_index(rig->w, &err), 0);
 	assert_non_null(strstr(err.text, "rejoin-drill-1-1"));
 	err = (struct err)ERR_INIT;
-	assert_int_not_equal(write_probe_make_index(rig->w, &err), 0);
+	assert_int_not_equal(write_probe_make_index(rig->w, NULL, &err), 0);
 }
 
 static void the_index_is_removed(void **state)
