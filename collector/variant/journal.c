@@ -266,23 +266,10 @@ void journal_end_restore(const struct variation *v, const struct application *ap
 
 /* ---- incidents ------------------------------------------------------------------------------- */
 
-void journal_add_incident(const struct variation *v, int64_t trial_id, enum incident kind,
-			  const char *detail)
-{
-	const struct session *s = v->session;
-	struct err err = ERR_INIT;
-
-	if (store_begin(s->store, &err) == 0)
-		store_add_incident(s->store, s->study_id, trial_id, kind, 1, detail, TRACK_NEVER,
-				   &err);
-	if (store_end_transaction(s->store, &err))
-		log_warn("%s", err.text);
-}
-
 void journal_fail_study(struct variation *v, enum incident kind, const char *detail)
 {
 	if (!v->has_failed)
-		journal_add_incident(v, 0, kind, detail);
+		cluster_add_incident(v->session, 0, kind, detail);
 	v->has_failed = true;
 }
 
@@ -302,7 +289,7 @@ int journal_fail_for_foreign_change(struct variation *v, int64_t trial_id, const
 				    struct err *err)
 {
 	if (!v->has_noted_foreign_change)
-		journal_add_incident(v, trial_id, INCIDENT_FOREIGN_CHANGE, what);
+		cluster_add_incident(v->session, trial_id, INCIDENT_FOREIGN_CHANGE, what);
 	v->has_noted_foreign_change = true;
 	return err_set(err, ERR_ENV, "%s", what);
 }

@@ -11,7 +11,7 @@
 	(EVENT(BLOCKED_OUTPUT) | EVENT(SLOW_ANSWERS) | EVENT(APPLICATION) | EVENT(DEAF_NODE) |     \
 	 EVENT(BLINK) | EVENT(SSH_FAILS) | EVENT(LATE_ANSWERS) | EVENT(API_UNREADABLE) |           \
 	 EVENT(SNAPSHOT) | EVENT(ELECTION) | EVENT(USER_LOOKUP) | NETWORK_GAPS |                   \
-	 EVENT(DISK_FULL) | EVENT(SETTINGS_REFUSED))
+	 EVENT(DISK_FULL) | EVENT(SETTINGS_REFUSED) | EVENT(RED_INDEX) | EVENT(OPENING_INDEX))
 #define TAKEN_EVENTS                                                                               \
 	(EVENT(STALL) | EVENT(COMMAND_HANGS) | EVENT(COMMAND_IDLES) | EVENT(BOOT_CRASH) |          \
 	 EVENT(COPY_LOST) | EVENT(NEVER_READY) | EVENT(HOOK_FAILS) | EVENT(APPLY_FAILS) |          \
@@ -63,6 +63,8 @@ const char *const event_names[N_EVENTS] = {
 	[EVENT_SETTINGS_REFUSED] = "settings refused",
 	[EVENT_HOOK_TURNS_RED] = "hook turns red",
 	[EVENT_ONLY_COPY] = "only copy",
+	[EVENT_RED_INDEX] = "red index",
+	[EVENT_OPENING_INDEX] = "opening index",
 	[EVENT_SPARE_RESTARTED] = "spare restarted",
 	[EVENT_SPARE_FAILS] = "spare fails",
 	[EVENT_STOP_MISSES] = "stop misses",

@@ -299,9 +299,9 @@ static const struct falsehood {
 
 	{RULE_FACTS_HOLD, 0,
 	 "incident WHERE kind IN ('bad_answer', 'proxy_answered', 'clock_step')"},
-	{RULE_FACTS_HOLD, EVENT(ONLY_COPY), INCIDENT("health_red") " AND target <> 'data'"},
+	{RULE_FACTS_HOLD, RED_EVENTS, INCIDENT("health_red") " AND target <> 'data'"},
 	{RULE_FACTS_HOLD,
-	 EVENT(OBSTACLE) | EVENT(SECOND_CRASH) | EVENT(ALLOCATION_OFF) | EVENT(ONLY_COPY),
+	 EVENT(OBSTACLE) | EVENT(SECOND_CRASH) | EVENT(ALLOCATION_OFF) | RED_EVENTS,
 	 INCIDENT("health_red")},
 	{RULE_FACTS_HOLD, COMMAND_TROUBLES | EVENT(API_UNREADABLE) | EVENT(STALL),
 	 INCIDENT("address_changed")},

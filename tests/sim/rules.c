@@ -14,6 +14,8 @@
 #define ROUND_US (100 * US_PER_MS)    /* Commands within this time belong to one fault. */
 #define OUTAGE_US (25 * US_PER_S)     /* A fault of a given length takes 20 s at most. */
 #define LONG_OUTAGE_US (5 * US_PER_S) /* No election takes that long. */
+/* Red health counts after 2 s, and the polls need time to show its beginning and its end. */
+#define RED_SEEN_US (5 * US_PER_S)
 /* rejoin waits for pause.hold, for limits.quorum_loss, and for 3 s of silence, but for no more. */
 #define IDLE_US (12 * US_PER_S)
 /* These keep rejoin from seeing the cluster in time. */
@@ -65,6 +67,7 @@ static const char *const promises[N_RULES] = {
 	[RULE_SOUND_PASSES] = "a sound cluster passes",
 	[RULE_HARM_FAILS] = "a harmed cluster does not pass",
 	[RULE_LATE_NODE_FAILS] = "a drill never passes after a node has missed limits.rejoin",
+	[RULE_RED_FAILS] = "no drill passes with red health that its plan does not accept",
 	[RULE_MISSED_RTO_FAILS] = "a drill that has missed its RTO does not pass",
 	[RULE_ONE_VERDICT] = "exit code, summary and gate agree",
 	[RULE_INTERVALS_HOLD] = "every stored interval contains the true moment",
@@ -197,6 +200,23 @@ static bool has_outage_lasted(int64_t length_us)
 	return events_has_lasted(EVENT_OUTAGE, length_us);
 }
 
+/* rejoin polls for as long as it has a node away. */
+static void note_red_health(void)
+{
+	const struct world *w = &sim->world;
+	bool is_unaccepted = sim->scenario.minds_red && !sim->scenario.accepts_extra_indices &&
+			     shards_are_red(&w->state) && !(sim->happened & EVENT(OPENING_INDEX));
+
+	if (!is_unaccepted || w->state.master == NO_NODE || !world_has_held_node() ||
+	    sim->happened & (BLINDING_EVENTS | EVENT(KILL))) {
+		sim->red_since_us = 0;
+		return;
+	}
+	if (!sim->red_since_us)
+		sim->red_since_us = w->now_us;
+	sim->had_unaccepted_red |= world_has_come(sim->red_since_us + RED_SEEN_US);
+}
+
 void rules_check_tick(void)
 {
 	const struct world *w = &sim->world;
@@ -214,6 +234,7 @@ void rules_check_tick(void)
 			      RULE_UNDO_COMES_FIRST);
 	check_max_downtime();
 	note_late_node();
+	note_red_health();
 	if (sim->scenario.awaits_rebuild)
 		rebuilds_tick();
 	/* A collector that stands still cannot see it. */
@@ -293,7 +314,7 @@ static void check_harm(int node, enum rule rule)
 	    !sim->world.prepared)
 		rules_require(!was_there_to_be_found(EVENT_ALLOCATION_OFF), rule);
 	/* heal only names the index. */
-	if (events_hits(EVENT_ONLY_COPY, node) &&
+	if (events_hits(EVENT_ONLY_COPY, node) && !s->accepts_extra_indices &&
 	    !(rule == RULE_HOOK_DOES_NO_HARM && sim->skips_repair))
 		rules_require(!was_there_to_be_found(EVENT_ONLY_COPY), rule);
 	rules_require(!s->is_enrolled ||
@@ -436,6 +457,21 @@ void rules_check_undo(const char *verb)
 		rules_require(!sim->world.nodes[i].is_up || world_listens(i), RULE_PLAN_IS_DONE);
 }
 
+void rules_check_large_response(void)
+{
+	const struct world *w = &sim->world;
+
+	if (sim->is_undoing || !world_has_held_node() || w->state.term == sim->term_at_fault ||
+	    sim->happened & ~RED_EVENTS)
+		return;
+	/* Otherwise the polls are still timing the failover. */
+	each_node (i)
+		if (w->nodes[i].is_polled && !w->nodes[i].is_taken)
+			rules_require(w->nodes[i].view.term == w->state.term &&
+					      w->nodes[i].view.master != NO_NODE,
+				      RULE_INTERVALS_NARROW);
+}
+
 void rules_check_text(const void *bytes, size_t n)
 {
 	rules_require(!memmem(bytes, n, PASSWORD, strlen(PASSWORD)), RULE_NO_SECRET);
@@ -478,7 +514,11 @@ static bool must_pass(bool is_resumed)
 	event_set allowed =
 		HARMLESS_EVENTS | (is_resumed ? INTERRUPTIONS | EVENT(SPARE_RESTARTED) : 0);
 
-	allowed |= EVENT(SUSPEND);
+	allowed |= EVENT(SUSPEND) | EVENT(OPENING_INDEX);
+	if (sim->scenario.accepts_extra_indices)
+		allowed |= EVENT(RED_INDEX) | EVENT(ONLY_COPY);
+	else if (sim->events[EVENT_RED_INDEX].length_us < 2 * US_PER_S)
+		allowed |= EVENT(RED_INDEX);
 	/* The node that a hook has restarted may still be down. */
 	if (sim->skips_repair && sim->restarted_by_hook)
 		return false;
@@ -521,6 +561,7 @@ void rules_check_run(int exit_code, bool is_resumed)
 	rules_require(exit_code == 0 || !must_pass(is_resumed), RULE_SOUND_PASSES);
 	rules_require(!sim->had_late_node || (exit_code && !strstr(sim->output, "Passed:")),
 		      RULE_LATE_NODE_FAILS);
+	rules_require(!sim->had_unaccepted_red || exit_code == EXIT_BAD_RESULT, RULE_RED_FAILS);
 	/* No repair or --resume hides it. */
 	if (sim->happened & (EVENT(CRASH_BETWEEN_TURNS) | EVENT(HOOK_TURNS_RED)) &&
 	    sim->scenario.max_downtime_us != TIGHT_DOWNTIME_US)

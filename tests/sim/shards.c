@@ -1,5 +1,6 @@
 /* The indices of a cluster state. Every shard has a primary that is in use, and one replica. Only
- * the index solo, of EVENT_ONLY_COPY, has none.
+ * the index solo, of EVENT_ONLY_COPY, has none, and orders, of EVENT_RED_INDEX and
+ * EVENT_OPENING_INDEX, has not even a primary.
  *
  * shop has a shard for each node, which holds its replica. The application rolls logs over, again
  * and again: it creates an index, lets it start, and later deletes the one before.
@@ -63,6 +64,8 @@ void shards_tick(struct view *state)
 	int only_node = sim->events[EVENT_ONLY_COPY].node;
 
 	state->only_copy = events_has_lasted(EVENT_ONLY_COPY, 0) ? VOTER_BIT(only_node) : 0;
+	state->n_unassigned_orders = events_has_lasted(EVENT_RED_INDEX, 0);
+	state->n_initializing_orders = events_has_lasted(EVENT_OPENING_INDEX, 0);
 	state->n_red_by_hook = !world_has_come(sim->study.hook.red_until_us);
 	if (!sim->scenario.copy_us && !sim->scenario.study.copy_us)
 		return;
@@ -108,12 +111,55 @@ static void count_shard(const char *index, int shard, enum copy replica, void *a
 	n_of[replica]++;
 }
 
-bool shards_are_red(const struct view *view)
+static bool is_solo_red(const struct view *view)
 {
 	each_node (i)
 		if (view->only_copy && view->only_copy & VOTER_BIT(i) && !view->lives[i])
 			return true;
-	return view->shards.n_red || view->n_red_by_hook;
+	return false;
+}
+
+static bool is_orders_red(const struct view *view)
+{
+	return view->n_unassigned_orders || view->n_initializing_orders;
+}
+
+bool shards_are_red(const struct view *view)
+{
+	return is_solo_red(view) || is_orders_red(view) || view->shards.n_red ||
+	       view->n_red_by_hook;
+}
+
+static void set_index_health(json_t *indices, const char *name, bool is_red, int n_initializing)
+{
+	const json_t *before = json_object_get(indices, name);
+
+	is_red |= str_same(json_text_at(before, "status"), "red");
+	n_initializing += (int)json_integer_value(json_object_get(before, "initializing_shards"));
+	json_set_new(indices, name,
+		     json_build("{s:s, s:i}", "status", is_red ? "red" : "yellow",
+				"initializing_shards", n_initializing));
+}
+
+/* rejoin only asks which indices are red, so all others are called yellow. */
+void shards_add_index_health(const struct view *view, struct str *body)
+{
+	json_t *indices = json_object();
+
+	if (sim->scenario.rebuilds) {
+		each_routed_shard (shard)
+			set_index_health(indices, routing_index_of(shard)->name, !shard->started,
+					 !shard->started && shard->receiving);
+	} else {
+		set_index_health(indices, "shop", view->n_red_by_hook, 0);
+	}
+	if (view->only_copy)
+		set_index_health(indices, "solo", is_solo_red(view), 0);
+	if (is_orders_red(view))
+		set_index_health(indices, "orders", true, view->n_initializing_orders);
+	mem_auto char *text = json_compact(indices);
+
+	str_addf(body, "\"indices\":%s", text);
 }
 
 void shards_count(const struct view *view, int *n_of)
@@ -121,10 +167,10 @@ void shards_count(const struct view *view, int *n_of)
 	if (!sim->scenario.rebuilds)
 		each_shard(view, count_shard, n_of);
 	if (view->only_copy)
-		n_of[shards_are_red(view) ? COPY_UNASSIGNED : COPY_STARTED]++;
+		n_of[is_solo_red(view) ? COPY_UNASSIGNED : COPY_STARTED]++;
 	n_of[COPY_STARTED] += view->shards.n_started;
-	n_of[COPY_INITIALIZING] += view->shards.n_initializing;
-	n_of[COPY_UNASSIGNED] += view->shards.n_unassigned;
+	n_of[COPY_INITIALIZING] += view->shards.n_initializing + view->n_initializing_orders;
+	n_of[COPY_UNASSIGNED] += view->shards.n_unassigned + view->n_unassigned_orders;
 }
 
 static void add_shard(const char *index, int shard, enum copy replica, void *body)
@@ -155,6 +201,9 @@ void shards_add_routing(const struct view *view, struct str *body)
 						: "}},\"solo\":{\"shards\":{\"0\":[{\"state\":"
 						  "\"UNASSIGNED\"}]",
 				 i + 1);
+	if (is_orders_red(view))
+		str_addf(body, "}},\"orders\":{\"shards\":{\"0\":[{\"state\":\"%s\"}]",
+			 view->n_unassigned_orders ? "UNASSIGNED" : "INITIALIZING");
 	str_add(body, "}}}}}");
 }
 

@@ -108,6 +108,10 @@ enum event {
 	EVENT_STOP_MISSES, /* The commands for the next spare affect another node. */
 	EVENT_DISK_FULL,   /* that of the recording, for some seconds */
 	EVENT_SUSPEND,	   /* ^Z, and fg after some seconds */
+	/* The index orders exists for some seconds, and is red. No node takes it, or its shard is
+	 * initializing. */
+	EVENT_RED_INDEX,
+	EVENT_OPENING_INDEX,
 	N_EVENTS
 };
 typedef uint64_t event_set;
@@ -121,6 +125,8 @@ typedef uint64_t event_set;
 	 EVENT(USER_LOOKUP) | EVENT(SETTINGS_REFUSED))
 #define INTERRUPTIONS                                                                              \
 	(EVENT(SIGNAL) | EVENT(GUARD) | EVENT(KILL) | EVENT(ALLOCATION_OFF) | EVENT(HOOK_FAILS))
+#define RED_EVENTS                                                                                 \
+	(EVENT(ONLY_COPY) | EVENT(HOOK_TURNS_RED) | EVENT(RED_INDEX) | EVENT(OPENING_INDEX))
 #define NETWORK_GAPS (EVENT(NETWORK_DOWN) | EVENT(NETWORK_HANGS))
 #define COMMAND_TROUBLES (EVENT(SSH_FAILS) | EVENT(COMMAND_HANGS) | EVENT(COMMAND_IDLES))
 /* These can keep a node away, and those can leave the cluster without a master. */
@@ -212,9 +218,10 @@ struct scenario {
 	int64_t drain_us;      /* A stopped node works on for this long after it has closed HTTP. */
 	int64_t arp_us;	       /* until requests to a dead machine fail at once; 0: they never do */
 	int64_t update_us;     /* The master needs this long for an update, until it is replaced. */
-	bool restarts_by_itself; /* as a pod does */
-	bool is_always_yellow;	 /* One index wants more replicas than there are nodes. */
-	bool minds_red;		 /* The plan does not accept that a shard loses its last copy. */
+	bool restarts_by_itself;    /* as a pod does */
+	bool is_always_yellow;	    /* One index wants more replicas than there are nodes. */
+	bool minds_red;		    /* The plan does not accept that a shard loses its last copy. */
+	bool accepts_extra_indices; /* It lets solo and orders turn red, but not shop. */
 	bool has_dedicated_masters;
 	bool cut_hides_node; /* from rejoin, too */
 
@@ -289,8 +296,9 @@ struct view {
 	voter_set copying;   /* The replicas of these nodes are initializing. */
 	voter_set held_back; /* These nodes lack their replica until allocation is enabled. */
 	int n_copies_lost;
-	voter_set only_copy; /* the node of EVENT_ONLY_COPY */
-	int n_red_by_hook;   /* shards */
+	voter_set only_copy;				/* the node of EVENT_ONLY_COPY */
+	int n_red_by_hook;				/* shards */
+	int n_unassigned_orders, n_initializing_orders; /* the shards of the index orders */
 	struct shard_health shards;
 	int application_step;		/* 0: it has no index; see shards.c */
 	unsigned char lives[MAX_NODES]; /* which process of each node is a member; 0: none */
@@ -435,6 +443,7 @@ enum rule {
 	RULE_SOUND_PASSES,
 	RULE_HARM_FAILS,
 	RULE_LATE_NODE_FAILS,
+	RULE_RED_FAILS,
 	RULE_MISSED_RTO_FAILS,
 	RULE_ONE_VERDICT,
 	RULE_INTERVALS_HOLD,
@@ -555,7 +564,9 @@ struct sim {
 	bool has_refused_change;   /* an update that measures the failover time */
 	int64_t refused_change_us; /* the last one */
 	bool had_long_outage;
-	bool is_undoing;    /* A trial has reached its phase heal, and has not ended. */
+	bool is_undoing;	 /* A trial has reached its phase heal, and has not ended. */
+	bool had_unaccepted_red; /* in any trial, and for long enough that rejoin must see it */
+	int64_t red_since_us;
 	bool had_late_node; /* in any trial of the drill */
 	bool is_broken[N_RULES];
 };
@@ -641,6 +652,8 @@ void health_check(sqlite3 *db);
 enum copy { COPY_STARTED, COPY_INITIALIZING, COPY_UNASSIGNED, N_COPY_STATES };
 /* Adds the number of copies in each state to n_of. */
 bool shards_are_red(const struct view *view);
+/* Adds the member "indices" of _cluster/health?level=indices. */
+void shards_add_index_health(const struct view *view, struct str *body);
 void shards_count(const struct view *view, int *n_of);
 bool shards_are_on(int node);
 void shards_tick(struct view *state);
@@ -792,6 +805,7 @@ void rules_note_aim(int aim);
 void rules_note_start(int node);  /* It has got through to the node. */
 void rules_check_fault(int node); /* rejoin is about to take it. */
 void rules_check_hook(void);	  /* rejoin is about to start hooks.apply or hooks.restore. */
+void rules_check_large_response(void); /* Reading it would delay the polls. */
 void rules_check_undo(const char *verb);
 void rules_check_text(const void *bytes, size_t n); /* that rejoin has printed or stored */
 void rules_check_run(int exit_code, bool is_resumed);

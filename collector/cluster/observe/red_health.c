@@ -65,7 +65,8 @@ static bool is_contradicted(const uint8_t *last, int node)
 	return has_other;
 }
 
-int64_t red_health_us(const sample_rows *samples, const health_rows *healths, const bool *is_victim)
+int64_t red_health_us(const sample_rows *samples, const health_rows *healths, const bool *is_victim,
+		      int64_t from_us)
 {
 	int64_t red_since_us[TRACK_MAX_NODES] = {0}; /* 0: its last poll does not count */
 	uint8_t last[TRACK_MAX_NODES];
@@ -80,8 +81,8 @@ int64_t red_health_us(const sample_rows *samples, const health_rows *healths, co
 		last[poll->node] = poll->status;
 		if (poll->status == HEALTH_NONE)
 			continue;
-		if (poll->status != HEALTH_RED || is_contradicted(last, poll->node) ||
-		    !had_master(samples, poll))
+		if (poll->status != HEALTH_RED || poll->done_us < from_us ||
+		    is_contradicted(last, poll->node) || !had_master(samples, poll))
 			*since_us = 0;
 		else if (!*since_us)
 			*since_us = poll->done_us;

@@ -11,9 +11,10 @@
 #include "schema/types/rows.h"
 
 /* Returns for how long health was red at least, in microseconds; 0: that was not seen. Both lists
- * are sorted by done_us. Victims, which may be cut off, are not believed. */
-int64_t red_health_us(const sample_rows *samples, const health_rows *healths,
-		      const bool *is_victim);
+ * are sorted by done_us. Polls that were done before from_us do not count. Victims, which may be
+ * cut off, are not believed. */
+int64_t red_health_us(const sample_rows *samples, const health_rows *healths, const bool *is_victim,
+		      int64_t from_us);
 
 /* Returns "health was red for at least 1.2 s", rounded down so that it stays true. The caller frees
  * the text. */

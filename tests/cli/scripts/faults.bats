@@ -9,4 +9,6 @@ load transcript.bash
 @test "troubles of the cluster and of the collector" { has_transcript troubles; }
 
 # bats test_tags=thorough
+@test "red health" { has_transcript red_health; }
+
 @test "when the outage begins" { has_transcript onset; }
