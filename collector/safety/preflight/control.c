@@ -1,4 +1,4 @@
-#include "collector/safety/preflight/blast_radius.h"
+#include "collector/plan/blast_radius.h"
 #include "collector/safety/preflight/ready.h"
 #include <string.h>
 

@@ -1,6 +1,6 @@
 #include "collector/safety/preflight/state_size.h"
 #include "collector/cluster/api/ask.h"
-#include "collector/safety/preflight/blast_radius.h"
+#include "collector/plan/blast_radius.h"
 #include "lib/clock.h"
 #include <string.h>
 

@@ -1,7 +1,7 @@
 /* large_shards: would each replica of a node fit on its disk again? The master adds the whole shard
  * to a disk, even if the files are already there, and allocates the replica only if the sum is
  * below the high watermark (DiskThresholdDecider.canAllocate). Unknown sizes refuse nothing. */
-#include "collector/safety/preflight/blast_radius.h"
+#include "collector/plan/blast_radius.h"
 #include "collector/safety/preflight/restart/checker.h"
 #include "lib/clock.h"
 #include "lib/format/json.h"

@@ -4,7 +4,7 @@
 #include "collector/capacity/rebuild.h"
 #include "collector/cluster/api/response.h"
 #include "collector/plan/absence.h"
-#include "collector/safety/preflight/blast_radius.h"
+#include "collector/plan/blast_radius.h"
 #include "collector/safety/preflight/capacity_inputs.h"
 #include "collector/safety/preflight/restart/checker.h"
 #include "collector/zones/layout.h"

@@ -1,7 +1,7 @@
 /* blast_radius: which nodes the faults of a plan can hit, and how many at once. It only reads the
  * plan. A cluster is an index of plan->clusters. */
-#ifndef REJOIN_COLLECTOR_SAFETY_PREFLIGHT_BLAST_RADIUS_H
-#define REJOIN_COLLECTOR_SAFETY_PREFLIGHT_BLAST_RADIUS_H
+#ifndef REJOIN_COLLECTOR_PLAN_BLAST_RADIUS_H
+#define REJOIN_COLLECTOR_PLAN_BLAST_RADIUS_H
 
 #include "collector/plan/plan.h"
 

@@ -1,4 +1,4 @@
-#include "collector/safety/preflight/blast_radius.h"
+#include "collector/plan/blast_radius.h"
 #include <string.h>
 
 bool blast_radius_arm_hits(const struct plan_arm *arm, int cluster)
