@@ -35,10 +35,11 @@ static const char *find_receiver_id(const json_t *copies)
 static void add_shard(const struct trial *t, struct rebuild_shards *shards, const char *index,
 		      const char *number, const json_t *copies)
 {
+	json_auto_t *counted = response_counted_copies(copies);
 	struct shard_counts counts = copies_count(copies);
 	struct missing_copy missing = {.index = index,
 				       .shard = (int)strtol(number, NULL, 10),
-				       .is_primary = !counts.n_active,
+				       .is_primary = !copies_count(counted).n_active,
 				       .is_initializing = counts.n_initializing > 0,
 				       .receiver_id = find_receiver_id(copies)};
 	const struct storage_copy *lost;

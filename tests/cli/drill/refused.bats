@@ -46,3 +46,13 @@ sql() { sqlite3 -readonly d.sqlite "$1"; }
     grep -q 'DELETE /rejoin-drill-' "$sim/requests"
     rejoin heal d.sqlite
 }
+
+@test "a refusal in mid-drill prints the audit hash, and a command that works once the cause is gone" {
+    echo '{"late": ["n1"]}' > late
+    run -3 drill --set trials=2 --set "hooks.after_trial=test ! -e $PWD/late || mv $PWD/late $sim/indices"
+    [[ $output == *"audit hash: $(sql 'SELECT lower(hex(head)) FROM study_seal')"* ]]
+    [[ $output == *'may_turn_red: [late], which needs a new drill'* ]]
+    rm "$sim/indices"
+    eval "${lines[-1]#*Once the cause is gone: }"
+    [ "$(sql "SELECT count(*) FROM trial WHERE outcome = 'recovered'")" -eq 2 ]
+}
