@@ -81,6 +81,11 @@ static int fail_unseen(struct reader *r, size_t first_line, size_t last_line)
 	return 0;
 }
 
+/* An index pattern such as *-old is far more likely than an alias. */
+#define NO_ALIAS                                                                                   \
+	"YAML reads a leading * as an alias, which a plan cannot have; put a pattern in double "   \
+	"quotes, or write out the value"
+
 static int fail_yaml(struct reader *r)
 {
 	const yaml_parser_t *y = &r->yaml;
@@ -95,6 +100,8 @@ static int fail_yaml(struct reader *r)
 	if (fail_unseen(r, y->context ? y->context_mark.line : y->problem_mark.line,
 			y->problem_mark.line))
 		return r->err->code;
+	if (str_same(y->context, "while scanning an alias"))
+		return fail_mark(r, &y->context_mark, NO_ALIAS);
 	str_format(what, sizeof what, "not valid YAML: %s%s%s", y->context ? y->context : "",
 		   y->context ? ", " : "", y->problem ? y->problem : "unknown error");
 	return fail_mark(r, &y->problem_mark, what);
@@ -112,7 +119,7 @@ static int check_event(struct reader *r)
 	const yaml_event_t *e = &r->event;
 
 	if (e->type == YAML_ALIAS_EVENT)
-		return fail(r, "aliases (*name) are not allowed in a plan; write out the value");
+		return fail(r, NO_ALIAS);
 	/* The events of lists and maps have anchor and tag in the same place. */
 	if (e->data.scalar.anchor)
 		return fail(r, "anchors (&name) are not allowed in a plan; write out the value");
