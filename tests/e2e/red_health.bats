@@ -55,10 +55,15 @@ red_health() { sql drill.sqlite "SELECT detail FROM incident WHERE kind = 'healt
     rejoin verify drill.sqlite | grep '^health .*scratch-1'
 }
 
+create_orders_during_pause() {
+    await eval '! nobody_is_paused'
+    # The request may time out while the master waits for the paused node.
+    ask PUT '/orders?wait_for_active_shards=0' '{"settings": {"routing.allocation.require._name": "nobody"}}' || true
+}
+
 @test "a new index that no node takes fails the drill, and the node comes back at once" {
     prepare pause
-    { await fault_is_open drill.sqlite &&
-        await ask PUT '/orders?wait_for_active_shards=0' '{"settings": {"routing.allocation.require._name": "nobody"}}'; } 3>&- &
+    create_orders_during_pause 3>&- &
     drill 1 --set factors.target=non_master --set factors.for=20m --set limits.gate=15s --set limits.rejoin=15s
     [[ $(red_health) == *'; index orders was unavailable, which the plan does not accept' ]]
     [ "$(sql drill.sqlite 'SELECT outcome FROM trial')" = disturbed ]
@@ -81,6 +86,7 @@ use_indices() {
     ask PUT /archive '{"settings": {"number_of_shards": 3}}'
     await cluster_is_green
     use_indices 3>&- &
-    drill 0 --set trials=2
+    # Each opening is a recovery, so rejoin waits for all of limits.gate before it compares the copies again.
+    drill 0 --set limits.gate=40s
     grep -q '"closed":true' used
 }

@@ -129,6 +129,9 @@ static bool ends_with_rebuild(const struct stored_time *time, unsigned kinds)
 {
 	int64_t green_us = first_us(time, kinds, time->origin_us);
 
+	/* The bound of a rebuild that was given up is that of the slowest node. */
+	if (green_us != NEVER && time->hi_us == NEVER)
+		green_us += sim->scenario.most_lag_us;
 	while (green_us != NEVER && !contains(time, green_us - time->origin_us)) {
 		if (!has_moment(KIND(YELLOW) | KIND(RED), green_us, green_us + 2 * POLL_US))
 			return false;

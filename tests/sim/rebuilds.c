@@ -161,7 +161,8 @@ static bool is_overdue(void)
 	/* A look has up to five requests, one after another. */
 	if (sim->happened & EVENT(SLOW_ANSWERS))
 		notice_us += 5 * POLL_US;
-	if (has_lasted(truth->red_us, RED_US + notice_us))
+	/* The time counts anew if a node has lost its master meanwhile. */
+	if (has_lasted(truth->red_us, RED_US + notice_us) && !(sim->happened & EVENT(BLINK)))
 		return true;
 	if (has_lasted(truth->full_us, LOOK_US + notice_us))
 		return true;

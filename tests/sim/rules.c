@@ -466,7 +466,7 @@ void rules_check_large_response(void)
 		return;
 	/* Otherwise the polls are still timing the failover. */
 	each_node (i)
-		if (w->nodes[i].is_polled && !w->nodes[i].is_taken)
+		if (w->nodes[i].is_polled && world_is_member(i) && !w->nodes[i].is_taken)
 			rules_require(w->nodes[i].view.term == w->state.term &&
 					      w->nodes[i].view.master != NO_NODE,
 				      RULE_INTERVALS_NARROW);
