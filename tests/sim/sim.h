@@ -802,9 +802,9 @@ bool rules_is_undo_up_to_rejoin(void);
 void rules_check_tick(void);
 void rules_note_verb(void);
 void rules_note_aim(int aim);
-void rules_note_start(int node);  /* It has got through to the node. */
-void rules_check_fault(int node); /* rejoin is about to take it. */
-void rules_check_hook(void);	  /* rejoin is about to start hooks.apply or hooks.restore. */
+void rules_note_start(int node);       /* It has got through to the node. */
+void rules_check_fault(int node);      /* rejoin is about to take it. */
+void rules_check_hook(void);	       /* rejoin is about to start hooks.apply or hooks.restore. */
 void rules_check_large_response(void); /* Reading it would delay the polls. */
 void rules_check_undo(const char *verb);
 void rules_check_text(const void *bytes, size_t n); /* that rejoin has printed or stored */
