@@ -102,16 +102,16 @@ enum event {
 	EVENT_SETTINGS_REFUSED, /* The master is too busy to change the varied settings. */
 	EVENT_HOOK_TURNS_RED,	/* for some seconds, by restarting nodes too quickly */
 	EVENT_ONLY_COPY, /* An index without a replica appears. Plain drills have this too. */
+	/* The index orders exists for some seconds, and is red. No node takes it, or its shard is
+	 * initializing. */
+	EVENT_RED_INDEX,
+	EVENT_OPENING_INDEX,
 	N_STUDY_EVENTS,
 	EVENT_SPARE_RESTARTED = N_STUDY_EVENTS, /* by a supervisor, while it should stay down */
 	EVENT_SPARE_FAILS, /* The next spare that starts ends before it joins, until a repair. */
 	EVENT_STOP_MISSES, /* The commands for the next spare affect another node. */
 	EVENT_DISK_FULL,   /* that of the recording, for some seconds */
 	EVENT_SUSPEND,	   /* ^Z, and fg after some seconds */
-	/* The index orders exists for some seconds, and is red. No node takes it, or its shard is
-	 * initializing. */
-	EVENT_RED_INDEX,
-	EVENT_OPENING_INDEX,
 	N_EVENTS
 };
 typedef uint64_t event_set;
