@@ -12,7 +12,7 @@ may be left out:
     build      its build_type ("deb")
     pid        of its JVM (4711)
     group      the control group of its process; without it the node does not tell
-    home       its path.home
+    home, logs its path.home and path.logs
     attributes {}
     cert       PEM file with its key and certificate: it uses TLS
     says       [status, {header: value}, body]: the answer to everything, as that of a proxy
@@ -45,8 +45,8 @@ def about(name):
             "jvm": {"pid": node.get("pid", 4711)}}
     if node.get("product") != "opensearch":
         told["build_flavor"] = "default"
-    if "home" in node:
-        told["settings"] = {"path": {"home": node["home"]}}
+    if paths := {key: node[key] for key in ("home", "logs") if key in node}:
+        told["settings"] = {"path": paths}
     publish = node.get("publish", f"[{at}]" if ":" in at else at)
     if publish:
         told["http"] = {"publish_address": f"{publish}:{ports.get(name, 9)}"}
@@ -86,7 +86,7 @@ class Handler(http.server.BaseHTTPRequestHandler):
         if "says" in nodes[name]:
             status, headers, body = nodes[name]["says"]
             return self.answer(status, headers, body.encode())
-        if path == "/_nodes/http,jvm":
+        if path in ("/_nodes/http,jvm", "/_nodes/settings"):
             told = {"cluster_name": nodes[name].get("cluster", "described"),
                     "nodes": {f"id-{each}": about(each) for each in nodes if "hidden" not in nodes[each]}}
         elif path.startswith("/_nodes/_local"):

@@ -21,6 +21,7 @@ struct subprocess {
 	int node;
 	bool awaits_boot; /* of that node */
 	bool is_variant_hook;
+	struct firewall_command firewall;
 };
 
 static bool is_any_of(const char *verb, const char *one, const char *other)
@@ -97,6 +98,15 @@ static void act_on_node(struct subprocess *call, const char *verb, int node)
 {
 	struct node *n = &sim->world.nodes[node];
 
+	/* A start goes on if nft fails, but nobody can reach the node. */
+	if (!firewall_run(call->firewall, node, &call->result.out)) {
+		world_note("nft fails", node);
+		if (str_same(verb, "mend"))
+			return;
+		n->is_cut = sim->world.hosts[node].blocked_until_us != 0;
+	} else if (call->firewall.unblocks) {
+		n->is_cut = false;
+	}
 	if (commands_is_fault(verb) && sim->scenario.early_us) {
 		snprintf(n->pending_verb, sizeof n->pending_verb, "%.7s", verb);
 		n->pending_us = call->timer.due_us + sim->scenario.early_us;
@@ -112,6 +122,10 @@ static void act_on_node(struct subprocess *call, const char *verb, int node)
 
 void commands_act_by_hand(const char *verb, int node)
 {
+	if (str_same(verb, "flush")) {
+		firewall_flush(node);
+		return;
+	}
 	commands_act(verb, node);
 	sim->world.nodes[node].is_taken = false;
 }
@@ -415,6 +429,8 @@ static void run_command(struct subprocess *call)
 {
 	char *const *argv = call->spec.argv;
 
+	if (str_same(argv[0], "node"))
+		call->firewall = firewall_read(argv[3]);
 	if (call->is_variant_hook || (script && run_in_script(call)))
 		return;
 	if (str_same(argv[0], "node"))

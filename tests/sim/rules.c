@@ -68,6 +68,7 @@ static const char *const promises[N_RULES] = {
 	[RULE_HARM_FAILS] = "a harmed cluster does not pass",
 	[RULE_LATE_NODE_FAILS] = "a drill never passes after a node has missed limits.rejoin",
 	[RULE_RED_FAILS] = "no drill passes with red health that its plan does not accept",
+	[RULE_BLOCK_OUTLASTS_FAULT] = "a block only expires if rejoin cannot remove it",
 	[RULE_MISSED_RTO_FAILS] = "a drill that has missed its RTO does not pass",
 	[RULE_ONE_VERDICT] = "exit code, summary and gate agree",
 	[RULE_INTERVALS_HOLD] = "every stored interval contains the true moment",
@@ -482,6 +483,9 @@ void rules_check_text(const void *bytes, size_t n)
 
 static bool is_cluster_clean(void)
 {
+	each_node (i)
+		if (sim->world.hosts[i].blocked_until_us)
+			return false;
 	return !sim->world.state.excluded && !sim->world.settings[0];
 }
 

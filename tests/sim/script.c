@@ -225,6 +225,8 @@ static void set_property(struct scenario *s, const char *key, const char *value)
 		s->pre_stop_us = us_of(value);
 	else if (str_same(key, "back_off"))
 		s->back_off_us = us_of(value);
+	else if (str_same(key, "block"))
+		s->uses_block = true;
 	else if (str_same(key, "kill_errs"))
 		s->kill_errs = true;
 	else if (str_same(key, "start_waits"))

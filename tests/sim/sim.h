@@ -221,6 +221,7 @@ struct scenario {
 	bool restarts_by_itself;    /* as a pod does */
 	bool is_always_yellow;	    /* One index wants more replicas than there are nodes. */
 	bool minds_red;		    /* The plan does not accept that a shard loses its last copy. */
+	bool uses_block;	    /* The commands of cut and vanish have {block}. */
 	bool accepts_extra_indices; /* It lets solo and orders turn red, but not shop. */
 	bool has_dedicated_masters;
 	bool cut_hides_node; /* from rejoin, too */
@@ -343,7 +344,9 @@ struct host {
 	bool is_left_down; /* by that hook, so nothing but a repair starts the node */
 	bool is_spare;	   /* Its last fault was a stop for a smaller size. */
 	bool is_awaited;   /* It has not rejoined since that stop. */
-	bool is_off;	   /* The machine does not respond to ssh. */
+	bool has_table;	   /* of firewall.c */
+	int64_t blocked_until_us;      /* by that table; 0: it blocks nothing */
+	bool is_off;		       /* The machine does not respond to ssh. */
 	int64_t logins_us[MAX_LOGINS]; /* the last ones, in a ring */
 	int n_logins, n_faults;
 	int64_t fault_us;	/* when rejoin last decided on a fault for this node */
@@ -444,6 +447,7 @@ enum rule {
 	RULE_HARM_FAILS,
 	RULE_LATE_NODE_FAILS,
 	RULE_RED_FAILS,
+	RULE_BLOCK_OUTLASTS_FAULT,
 	RULE_MISSED_RTO_FAILS,
 	RULE_ONE_VERDICT,
 	RULE_INTERVALS_HOLD,
@@ -793,6 +797,19 @@ bool events_take(enum event event);
 void events_keep_only_damage(void);
 /* The operator puts right what was not rejoin's doing. */
 void events_end(void);
+
+/* ---- firewall.c ---- */
+
+struct firewall_command {
+	int64_t block_us; /* until its rules expire; 0: it adds none */
+	bool unblocks;
+};
+struct firewall_command firewall_read(const char *text); /* of a command; NULL is fine */
+/* Adds what the command prints. Returns false if nft fails. */
+bool firewall_run(struct firewall_command command, int node, struct str *out);
+void firewall_flush(int node);
+void firewall_tick(void);
+void firewall_add_ports(int node, struct str *body);
 
 /* ---- rules.c ---- */
 

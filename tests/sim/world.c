@@ -208,6 +208,7 @@ void world_start_node(int node)
 	platform_note_start(node);
 	*n = (struct node){.is_up = true,
 			   .is_cut = n->is_cut,
+			   .silent_us = w->hosts[node].blocked_until_us ? n->silent_us : 0,
 			   .is_polled = n->is_polled && !w->hosts[node].is_awaited,
 			   .life = n->life + 1,
 			   .setting = w->hosts[node].setting,
@@ -585,6 +586,7 @@ static void tick(void)
 	if (script)
 		script_tick();
 	events_tick();
+	firewall_tick();
 }
 
 static void pass_time(int64_t until_us)

@@ -18,6 +18,7 @@ struct hosting_signs {
 	bool managed;	 /* they have the attributes of Elastic Cloud */
 	char *unit;    /* in which every node runs: "elasticsearch", "es@{node}"; NULL: not known */
 	char *package; /* "wazuh-indexer", if they are installed in its folder; NULL: not known */
+	char *log_folder; /* of every node: "/var/log/es", "/srv/{node}/logs"; NULL: not known */
 };
 
 /* nodes is that member of an answer to /_nodes/http,jvm. Asks the node at the URL `from` for the
@@ -29,6 +30,9 @@ void signs_done(struct hosting_signs *signs);
 /* A package installs the server below /usr/share/NAME. Returns that name, or NULL. The caller frees
  * it. */
 char *signs_ask_package(const struct reach *r);
+
+/* Returns the value for log_folder. The caller frees it. */
+char *signs_ask_log_folder(const struct reach *r);
 
 /* False if all nodes come from packages, and none shows a sign of a container or pod. */
 bool signs_allow_pods(const struct hosting_signs *signs);

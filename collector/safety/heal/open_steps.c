@@ -4,10 +4,11 @@
 #include "lib/mem.h"
 #include "schema/sql.h"
 
-static void set_time_of_fault(struct plan_host *host, int64_t utc_us)
+static void note_fault(struct plan_host *host, enum action action, int64_t utc_us)
 {
 	struct clock_anchor now = clock_anchor_read();
 
+	host->action = action;
 	host->acted_utc_us = utc_us;
 	host->acted_us = now.mono_us - track_max(now.utc_us - utc_us, 0);
 }
@@ -31,8 +32,8 @@ static int add_step(struct healer *h, const struct store_row *row, struct err *e
 			       store_text(row, OPEN_STEPS_ACTION));
 	step.undo = (struct retry){.node = step.node, .action = action_rows[step.action].undo};
 	/* The first of the node's steps comes last, so its time stays. */
-	set_time_of_fault(&h->plan->clusters.v[h->cluster].hosts.v[step.node],
-			  store_int(row, OPEN_STEPS_INTENT_UTC_US));
+	note_fault(&h->plan->clusters.v[h->cluster].hosts.v[step.node], step.action,
+		   store_int(row, OPEN_STEPS_INTENT_UTC_US));
 	vec_push(&h->steps, step);
 	return 0;
 }

@@ -184,7 +184,7 @@ has_hosts() { [ "$(grep -oP '^ +- "\K[^"]+' drill.yml | xargs)" = "$*" ]; }
     printf 'Host n%s\n  HostName 10.77.0.1%s\n' 1 1 2 2 3 3 > ssh_config
     knows 10.77.0.1{1,2,3}
     follows 1 --hosts 10.77.0.11
-    grep -F '"{node}", "sudo -n systemctl stop ' drill.yml
+    grep '^    via: .*"{node}"]$' drill.yml
     # addresses, although the hosts have names
     rm drill.yml
     : > ssh_config

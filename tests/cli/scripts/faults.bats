@@ -12,3 +12,5 @@ load transcript.bash
 @test "red health" { has_transcript red_health; }
 
 @test "when the outage begins" { has_transcript onset; }
+
+@test "the firewall table of a dead machine or a partition" { has_transcript firewall; }

@@ -45,11 +45,11 @@ teardown() {
 
 # bats test_tags=push
 @test "a stop through ssh needs one login for each host" {
-    local verb sets=()
+    local verb sets=(--set "cluster.command.via=[$SSH_OF_INIT, '{node}']")
     start_hosts
     service_plan stop
     for verb in stop start status; do
-        sets+=(--set "cluster.command.$verb=[$SSH_OF_INIT, '{node}', 'sudo -n systemctl $verb elasticsearch@{node}']")
+        sets+=(--set "cluster.command.$verb='sudo -n systemctl $verb elasticsearch@{node}'")
     done
     rejoin run plan.yml --yes --db drill.sqlite "${sets[@]}"
     [ "$(sql drill.sqlite "SELECT outcome FROM trial")" = recovered ]
