@@ -64,11 +64,38 @@ static bool refuse_connection(struct http_call *call)
 	return true;
 }
 
+/* TCP retransmits a request that rejoin has abandoned, and a node queues it, so it may be applied
+ * at any time. The worst time is after rejoin has exited. */
+static void keep_late_update(const struct http_call *call)
+{
+	const char *body = call->request_body;
+
+	if (script && !script->has_late_updates)
+		return;
+	if (body && strstr(body, "cluster.metadata.") && !strstr(body, ":null"))
+		snprintf(sim->world.late_update, sizeof sim->world.late_update, "%s", body);
+}
+
+void network_deliver_late_update(void)
+{
+	struct world *w = &sim->world;
+
+	if (!w->late_update[0])
+		return;
+	world_note("late update", NO_NODE);
+	answers_store_settings(w->late_update);
+	w->late_update[0] = '\0';
+	w->had_late_update = true;
+}
+
 /* Returns false if the call goes on. */
 static bool finish_or_time_out(struct http_call *call, const struct request *request)
 {
 	if (call->answer.status || !call->timeout_us || request->waited_us < call->timeout_us)
 		return call->answer.status != 0;
+	/* If the request that takes the lock times out, rejoin promises only that heal finds it. */
+	if (strstr(call->url, "timeout=") || (script && script->has_late_updates))
+		keep_late_update(call);
 	call->answer.result = HTTP_TIMEOUT;
 	call->answer.cause = FAILURE_TIMEOUT;
 	call->answer.why = "timed out";
@@ -309,6 +336,8 @@ void http_call_free(struct http_call *call)
 	while (*link != call)
 		link = &(*link)->next;
 	*link = call->next;
+	if (call->timer.is_set && !call->is_served)
+		keep_late_update(call);
 	loop_timer_stop(clock_loop(), &call->timer);
 	free(call->url);
 	free(call->method);

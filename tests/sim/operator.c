@@ -62,6 +62,7 @@ int operator_run(const char *const *argv)
 		      RULE_ENDS);
 	if (sim->tells_story && !script)
 		printf("exit code %d\n", WEXITSTATUS(status));
+	network_deliver_late_update();
 	return WEXITSTATUS(status);
 }
 

@@ -486,6 +486,8 @@ static bool is_cluster_clean(void)
 	each_node (i)
 		if (sim->world.hosts[i].blocked_until_us)
 			return false;
+	if (sim->world.has_probe_setting && !sim->world.had_late_update)
+		return false;
 	return !sim->world.state.excluded && !sim->world.settings[0];
 }
 

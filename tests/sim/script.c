@@ -267,6 +267,8 @@ static void set_property(struct scenario *s, const char *key, const char *value)
 		script->shows_status = true;
 	else if (str_same(key, "terminal"))
 		script->has_terminal = true;
+	else if (str_same(key, "late_updates"))
+		script->has_late_updates = true;
 	else if (str_same(key, "show_requests"))
 		script->shows_requests = true;
 	else if (str_same(key, "show_counts"))
@@ -477,6 +479,8 @@ static void print_exit(int exit_code, int n_more_requests)
 		str_add(&line, sim->world.settings[0] ? "; locked" : "");
 	else
 		str_addf(&line, "; commands: %d", script->n_commands);
+	if (script->has_late_updates && sim->world.has_probe_setting)
+		str_add(&line, "; has the probe's setting");
 	if (script->shows_counts)
 		str_addf(&line, "; requests: %d", script->n_requests);
 	else if (n_more_requests)

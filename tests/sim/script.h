@@ -35,7 +35,8 @@ struct script {
 	int64_t clock_step_us;		      /* by which the wall clock was set */
 	bool has_pods, is_owned, is_upgraded; /* see traits.c */
 	bool has_terminal;
-	char progress[400]; /* the lines that it has last shown */
+	bool has_late_updates; /* In the drill of a seed, there always are. */
+	char progress[400];    /* the lines that it has last shown */
 	bool shows_status, shows_requests, shows_counts, shows_exact_times;
 	bool is_brief;	     /* The transcript has no phases or progress, and only the main rows. */
 	bool is_terse;	     /* It has no messages or elections either, and only the outcomes. */

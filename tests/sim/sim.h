@@ -405,7 +405,11 @@ struct world {
 	bool is_allocation_disabled; /* by the runbook */
 	voter_set prepared;   /* before_stop has run for these nodes, and after_rejoin has not. */
 	int64_t hook_ends_us; /* the last of these hooks */
-	char settings[2048];  /* as the last PUT left them; empty: there are none */
+	char settings[2048];  /* the lock, as a response shows it; empty: there is none */
+	bool has_probe_setting;
+	char late_update[2048]; /* the last one that rejoin has abandoned; empty: none is under way
+				 */
+	bool had_late_update;
 	struct moment moments[MAX_MOMENTS];
 	int n_moments;
 };
@@ -880,11 +884,15 @@ void output_begin(void); /* in the process of a verb */
 
 /* The nodes go on responding while rejoin stands still. */
 void network_serve(void);
+/* Applies the last update that the verb has abandoned, once that has exited. */
+void network_deliver_late_update(void);
 
 /* ---- answers.c ---- */
 
 /* Returns the HTTP status, or 0 while the node keeps the request waiting. */
 int answers_respond(const struct request *request, struct str *ret_body);
+/* Stores or removes the settings of rejoin that the body of a PUT names. */
+void answers_store_settings(const char *request_body);
 
 /* ---- memory.c ---- */
 

@@ -11,28 +11,23 @@ enum { MAX_BYTES = 1 << 16 };
 struct change_probe {
 	struct http *http;
 	const struct driver *driver;
-	char *name; /* of the mark */
-	const char *whose;
 	int64_t timeout_us;
 	struct http_call *call;
 	change_rows changes; /* the last one is under way while the call is busy */
 	char *refusal;
 };
 
-struct change_probe *change_probe_new(struct http *http, const struct driver *driver,
-				      const char *name, const char *whose)
+struct change_probe *change_probe_new(struct http *http, const struct driver *driver)
 {
 	struct change_probe *p = mem_alloc(sizeof *p);
 
-	*p = (struct change_probe){
-		.http = http, .driver = driver, .name = mem_strdup(name), .whose = whose};
+	*p = (struct change_probe){.http = http, .driver = driver};
 	return p;
 }
 
 struct change_probe *change_probe_new_like(const struct change_probe *other)
 {
-	struct change_probe *p =
-		change_probe_new(other->http, other->driver, other->name, other->whose);
+	struct change_probe *p = change_probe_new(other->http, other->driver);
 
 	p->timeout_us = other->timeout_us;
 	return p;
@@ -45,7 +40,6 @@ void change_probe_free(struct change_probe *p)
 	http_call_free(p->call);
 	vec_done(&p->changes);
 	free(p->refusal);
-	free(p->name);
 	free(p);
 }
 
@@ -96,7 +90,7 @@ void change_probe_ask(struct change_probe *p, int node)
 		return;
 	http_call_free(p->call);
 	url = mem_printf("%s" MARK_CHANGE_PATH, p->driver->nodes.v[node].http_url);
-	body = mark_body(p->name, p->whose, clock_us());
+	body = mark_probe_body();
 	p->call = http_call_new(p->http, url, p->timeout_us, MAX_BYTES, on_answer, p);
 	http_call_set_request(p->call, "PUT", body);
 	vec_push(&p->changes, (struct change_row){.sent_us = clock_us(), .node = node});

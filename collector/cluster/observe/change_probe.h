@@ -1,7 +1,7 @@
 /* change_probe: finds out when a new master can do its work. Nodes may name a master that cannot
  * change the cluster state yet, so the probe asks for such a change until one is acknowledged.
  *
- * The change gives the drill's own mark (mark.h) another text. The answer comes as soon as the
+ * The change gives MARK_PROBE_SETTING (mark.h) another value. The answer comes as soon as the
  * change is committed, before every node has applied it. */
 #ifndef REJOIN_COLLECTOR_CLUSTER_OBSERVE_CHANGE_PROBE_H
 #define REJOIN_COLLECTOR_CLUSTER_OBSERVE_CHANGE_PROBE_H
@@ -12,10 +12,8 @@
 
 struct change_probe;
 
-/* The texts are those of mark_set. whose must outlive the probe. */
-struct change_probe *change_probe_new(struct http *http, const struct driver *driver,
-				      const char *name, const char *whose);
-/* Returns a second probe with the same mark and timeout. */
+struct change_probe *change_probe_new(struct http *http, const struct driver *driver);
+/* Returns a second probe with the same timeout. */
 struct change_probe *change_probe_new_like(const struct change_probe *other);
 void change_probe_free(struct change_probe *probe); /* NULL is fine */
 void change_probe_begin(struct change_probe *probe, int64_t timeout_us);

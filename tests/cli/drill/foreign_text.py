@@ -133,7 +133,7 @@ def paths(case):
     # Whoever finds the lock must be able to paste its command.
     lock = re.findall(r'PUT /_cluster/settings (\{.*rejoin heal.*)', (case.sim / "requests").read_text())[-1]
     text, = json.loads(lock)["persistent"].values()
-    word = text.split("rejoin heal ")[1].split(" (change ")[0]
+    word = text.split("rejoin heal ")[1]
     assert os.path.samefile(subprocess.check_output(["sh", "-c", "printf %s " + word]), case.db)
 
     first, case.db = case.db, case.name() + ".sqlite"

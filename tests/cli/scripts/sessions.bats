@@ -8,6 +8,8 @@ load transcript.bash
 # bats test_tags=thorough
 @test "heal" { has_transcript heal; }
 
+@test "updates that arrive after the drill" { has_transcript late_updates; }
+
 # bats test_tags=thorough
 @test "what stays of a trial that is cut short" { has_transcript interruptions; }
 
