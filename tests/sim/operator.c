@@ -227,8 +227,10 @@ bool operator_drill(void)
 		exit_code = recover(exit_code);
 	if (!scenario_is_watch())
 		check_gate(exit_code);
-	if (sim->world.settings[0] && exit_code == 0)
+	if ((sim->world.settings[0] || sim->world.has_probe_setting) && exit_code == 0) {
 		heal();
+		rules_require(!sim->world.has_probe_setting, RULE_NOTHING_LEFT);
+	}
 	rules_require(rejoin("verify", RECORDING) == 0, RULE_VERIFIES);
 	return true;
 }

@@ -24,4 +24,7 @@ struct heal_consent {
 int consent_get(struct loop *loop, struct store *store, const struct open_session *session,
 		const struct heal_consent *consent, struct err *err);
 
+/* True if this account has recorded the session's plan on this host, on one of its clusters. */
+bool consent_trusts_plan(struct store *store, const struct open_session *session);
+
 #endif

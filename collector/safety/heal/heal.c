@@ -1,4 +1,5 @@
 #include "collector/safety/heal/heal.h"
+#include "collector/safety/heal/late_lock.h"
 #include "collector/safety/heal/owed_hooks.h"
 #include "collector/safety/heal/owed_restore.h"
 #include "collector/safety/heal/undo.h"
@@ -244,6 +245,8 @@ int heal_sessions(struct loop *loop, struct store *store, enum heal_scope scope,
 		heal_each(loop, store, &sessions, consent, err);
 		store_enable_triggers(store, true);
 		seal_after_healing(store, *ret_n_sessions, err);
+		if (scope == HEAL_ALL)
+			*ret_n_sessions += late_lock_remove_all(loop, store, &sessions, consent);
 	}
 	open_sessions_done(&sessions);
 	return err->code;

@@ -19,7 +19,8 @@
  *   presence.c      asks the cluster about one node
  *   owed_hooks.c    runs hooks.after_rejoin where that has not succeeded
  *   owed_restore.c  restores a cluster that a study has left in one of its variants
- *   by_hand.c       records faults that somebody else has resolved */
+ *   by_hand.c       records faults that somebody else has resolved
+ *   late_lock.c     looks for a lock that has come back after a drill */
 #ifndef REJOIN_COLLECTOR_SAFETY_HEAL_HEAL_H
 #define REJOIN_COLLECTOR_SAFETY_HEAL_HEAL_H
 
@@ -36,6 +37,8 @@ bool heal_may_be_needed(const char *path);
 /* Heals the sessions of open_session.h, and says on stdout what it
  * did. *ret_n_sessions gets their number. Trials without an outcome become aborted. Safe to repeat.
  * ERR_UNHEALED if something is left, with how to do it by hand, or if a signal came before the end.
+ *
+ * With HEAL_ALL, it also looks for the locks of the other drills, and counts those that it finds.
  *
  * Asks before it heals a session that this account did not record on this host: see consent.h. */
 int heal_sessions(struct loop *loop, struct store *store, enum heal_scope scope,

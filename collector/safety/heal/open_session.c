@@ -23,6 +23,19 @@ int open_sessions_read(struct store *store, enum heal_scope scope, open_sessions
 	return err->code;
 }
 
+int open_sessions_read_last(struct store *store, open_sessions *ret_sessions, struct err *err)
+{
+	store_for (row, store, SQL_LAST_SESSIONS, err) {
+		struct open_session found = {
+			.session_id = store_int(row, LAST_SESSIONS_SESSION_ID),
+			.plan_json = mem_strdup(store_text(row, LAST_SESSIONS_PLAN_JSON)),
+			.study_uuid = mem_strdup(store_text(row, LAST_SESSIONS_UUID))};
+
+		vec_push(ret_sessions, found);
+	}
+	return err->code;
+}
+
 void open_sessions_done(open_sessions *sessions)
 {
 	vec_for (s, sessions) {

@@ -25,6 +25,9 @@ enum heal_scope {
 /* Call open_sessions_done after a failure too. */
 int open_sessions_read(struct store *store, enum heal_scope scope, open_sessions *ret_sessions,
 		       struct err *err);
+/* Reads the last session of each drill that may have locked a cluster, the newest first, whether or
+ * not it has ended. Only session_id, plan_json and study_uuid are set. */
+int open_sessions_read_last(struct store *store, open_sessions *ret_sessions, struct err *err);
 void open_sessions_done(open_sessions *sessions);
 
 #endif
