@@ -255,6 +255,8 @@ static void set_property(struct scenario *s, const char *key, const char *value)
 		s->missing_command = "status";
 	else if (str_same(key, "no_kill"))
 		s->missing_command = "kill";
+	else if (str_same(key, "no_vanish"))
+		s->missing_command = "vanish";
 	else if (str_same(key, "no_zones"))
 		s->plan_lacks_zones = true;
 	else if (str_same(key, "pods"))

@@ -163,14 +163,19 @@ static const char *phrase_range(struct model_range range)
 		     rounded_up_s(range.most_us));
 }
 
+static bool keeps_master_with_hung_disk(const struct forecast *forecast)
+{
+	vec_for (group, &forecast->model.groups)
+		if (!group->settings.checks_disk)
+			return true;
+	return forecast->product == PRODUCT_ELASTICSEARCH;
+}
+
 static const char *phrase_disk(const struct forecast *forecast)
 {
 	const char *range = phrase_range(model_downtime(&forecast->model, MODEL_DISK));
-	bool is_kept = forecast->product == PRODUCT_ELASTICSEARCH;
 
-	vec_for (group, &forecast->model.groups)
-		is_kept |= !group->settings.checks_disk;
-	if (is_kept)
+	if (keeps_master_with_hung_disk(forecast))
 		return "until the disk recovers";
 	if (forecast->product == PRODUCT_OPENSEARCH)
 		return range;
@@ -234,24 +239,84 @@ static void say_time_after_stop(const struct forecast *forecast)
 		    phrase_state(state));
 }
 
-static void say_brief(const struct forecast *forecast)
+static bool drill_has_loss(const struct forecast *forecast, enum model_loss loss)
+{
+	return forecast->options->drill->losses & 1U << loss;
+}
+
+static bool is_state_tested(const struct forecast *forecast)
 {
 	const struct state_size *state = &forecast->options->state;
-	struct model_range stop;
-	bool is_tested = state_size_is_known(state) && !state_size_is_beyond_study(state);
+
+	return state_size_is_known(state) && !state_size_is_beyond_study(state);
+}
+
+/* Includes what the size of the cluster state adds to a stop, if that is known. */
+static struct model_range downtime_of(const struct forecast *forecast, enum model_loss loss)
+{
+	struct model_range range = model_downtime(&forecast->model, loss);
+
+	if (loss == MODEL_STOP && is_state_tested(forecast))
+		range.most_us += state_cost_delay_us(&forecast->options->state);
+	if (loss == MODEL_DISK && keeps_master_with_hung_disk(forecast))
+		range.most_us = INT64_MAX;
+	return range;
+}
+
+/* A dead machine is always included. A drill that spares the master gets the time of a stop. */
+static void say_times_of_drill(const struct forecast *forecast)
+{
+	struct model_range stop = downtime_of(forecast, MODEL_STOP);
+	const char *others = "";
+
+	if (drill_has_loss(forecast, MODEL_STOP) || !forecast->options->drill->losses)
+		others = textf("%.1f to %.1f s if the master is stopped (with %s), ",
+			       seconds_of(stop.least_us), seconds_of(stop.most_us),
+			       is_state_tested(forecast) ? "nearby nodes"
+							 : "few indices and nearby nodes");
+	if (drill_has_loss(forecast, MODEL_HANG))
+		others = textf("%s%s if %s hangs, ", others,
+			       phrase_range(downtime_of(forecast, MODEL_HANG)),
+			       *others ? "it" : "the master");
+	say(forecast, "failover takes %s%s%s if %s machine dies%s", others, *others ? "or " : "",
+	    phrase_range(downtime_of(forecast, MODEL_SILENCE)), *others ? "its" : "the master's",
+	    drill_has_loss(forecast, MODEL_SILENCE) ? " or its network fails" : "");
+	if (drill_has_loss(forecast, MODEL_DISK))
+		say(forecast, "downtime if the master's disk hangs: %s", phrase_disk(forecast));
+}
+
+/* True if the drill would keep its RTO, although a dead machine may miss it. */
+static bool does_only_silence_miss_rto(const struct forecast *forecast)
+{
+	const struct forecast_drill *drill = forecast->options->drill;
+
+	if (!drill->rto_us || !drill->losses)
+		return false;
+	for (enum model_loss loss = 0; loss < N_MODEL_LOSSES; loss++)
+		if (drill_has_loss(forecast, loss) &&
+		    downtime_of(forecast, loss).most_us > drill->rto_us)
+			return false;
+	return downtime_of(forecast, MODEL_SILENCE).most_us > drill->rto_us;
+}
+
+static void say_brief(const struct forecast *forecast)
+{
+	const struct forecast_drill *drill = forecast->options->drill;
 
 	if (!model_has_successor(&forecast->model)) {
 		say(forecast,
 		    "no node can take over, so the cluster is down until the master is back");
 		return;
 	}
-	stop = model_downtime(&forecast->model, MODEL_STOP);
-	say(forecast,
-	    "failover takes %.1f to %.1f s if the master is stopped (with %s), or %s if its "
-	    "machine dies",
-	    seconds_of(stop.least_us), seconds_of(stop.most_us) + (is_tested ? delay_s(*state) : 0),
-	    is_tested ? "nearby nodes" : "few indices and nearby nodes",
-	    phrase_range(model_downtime(&forecast->model, MODEL_SILENCE)));
+	say_times_of_drill(forecast);
+	if (!does_only_silence_miss_rto(forecast))
+		return;
+
+	bool is_certain = downtime_of(forecast, MODEL_SILENCE).least_us > drill->rto_us;
+
+	say(forecast, "a dead machine %s miss the RTO, but this plan does not test that%s",
+	    is_certain ? "would" : "could",
+	    drill->how_to_vanish ? textf("; %s", drill->how_to_vanish) : "");
 }
 
 static void say_times(const struct forecast *forecast)
@@ -446,7 +511,7 @@ static int forecast_one_cluster(struct forecast *forecast, struct err *err)
 	topology_count(forecast->topology, forecast->options->n_master_eligible);
 	if (make_model(forecast, err))
 		return err->code;
-	if (forecast->options->is_brief) {
+	if (forecast->options->drill) {
 		say_brief(forecast);
 		return 0;
 	}

@@ -17,6 +17,7 @@
 #ifndef REJOIN_COLLECTOR_INSPECT_FORECAST_FORECAST_H
 #define REJOIN_COLLECTOR_INSPECT_FORECAST_FORECAST_H
 
+#include "collector/inspect/forecast/model.h"
 #include "collector/inspect/forecast/scope.h"
 #include "collector/inspect/forecast/state_cost.h"
 
@@ -24,12 +25,20 @@
 #define FORECAST_HEAD                                                                              \
 	"typical failover time if the master fails (individual failovers can take longer)"
 
+/* What a drill is going to do. */
+struct forecast_drill {
+	unsigned losses; /* bits 1U << enum model_loss, for each fault that may hit the master */
+	int64_t rto_us;	 /* 0: none */
+	const char *how_to_vanish; /* how to drill a dead machine; NULL: there is no way */
+};
+
 /* What is known besides the settings. It overrides them. */
 struct forecast_options {
 	int64_t n_retries;	   /* net.ipv4.tcp_retries2 of every node; -1: not known */
 	int64_t n_master_eligible; /* 0: not known */
 	struct state_size state;
-	bool is_brief; /* one line for each cluster, which needs no head */
+	/* Unless this is NULL, the forecast is a brief one for that drill, and needs no head. */
+	const struct forecast_drill *drill;
 };
 #define FORECAST_OPTIONS_INIT                                                                      \
 	{                                                                                          \

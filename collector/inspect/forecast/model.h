@@ -12,6 +12,7 @@ enum model_loss {
 	MODEL_SILENCE, /* the machine dies or its network fails, so no packet comes back */
 	MODEL_HANG,    /* the process hangs; its kernel still answers */
 	MODEL_DISK,    /* the disk hangs, and the cluster replaces such a master */
+	N_MODEL_LOSSES
 };
 
 /* One node checks another all the time. */

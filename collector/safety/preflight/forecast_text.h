@@ -8,8 +8,8 @@
 #include "collector/safety/preflight/ready.h"
 
 /* Adds the READY_FORECAST lines of session->cluster, or one READY_UNCHECKED line that says why
- * there are none. A plan for a drill gets only one line. session->driver is the plan's. The other
- * nodes must have a quorum. */
+ * there are none. A plan for a drill gets a brief forecast of its own faults. session->driver is
+ * the plan's. The other nodes must have a quorum. */
 void forecast_text_add(const struct session *session, const struct state_size *state,
 		       ready_lines *lines);
 

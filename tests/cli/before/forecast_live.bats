@@ -13,9 +13,9 @@ teardown() {
 
 first_host() { grep -oE 'http://[0-9.:]+' "$sim/plan.yml" | head -n 1; }
 
-# sums_up TEXT: the forecast for the plan is this one line
+# sums_up TEXT [OPTION...]: the forecast for the plan is this text
 sums_up() {
-    rejoin check "$sim/plan.yml" --connect > out
+    rejoin check "$sim/plan.yml" --connect "${@:2}" > out
     cat out
     [ "$(sed -n "/^forecast /,/^$/p" out | sed '1d;$d')" = "  $1" ]
     [[ $(tail -n 1 out) == "ready: "* ]]
@@ -63,6 +63,38 @@ END
 
 @test "with a plan, the forecast takes one line" {
     sums_up "failover takes 0.3 to 1.5 s if the master is stopped (with few indices and nearby nodes), or 92 to 100 s if its machine dies"
+}
+
+STOP="failover takes 0.3 to 1.5 s if the master is stopped (with few indices and nearby nodes)"
+DIES="or 92 to 100 s if its machine dies"
+UNTESTED="miss the RTO, but this plan does not test that"
+COMMANDS=('--set=cluster.command.'{pause,resume,cut,mend,freeze,thaw}'=[echo]')
+
+@test "the forecast has the plan's own faults" {
+    sums_up "failover takes 92 to 100 s if the master hangs, $DIES" "${COMMANDS[@]}" --set factors.fault=pause
+    sums_up "$STOP, 92 to 100 s if it hangs, $DIES" "${COMMANDS[@]}" --set 'factors.fault=[stop, pause]'
+    sums_up "failover takes 92 to 100 s if the master's machine dies or its network fails" "${COMMANDS[@]}" --set factors.fault=partition
+    sums_up "failover takes 92 to 100 s if the master's machine dies
+  downtime if the master's disk hangs: until the disk recovers" "${COMMANDS[@]}" --set factors.fault=disk --set study.rto=80s
+}
+
+@test "if only a dead machine would miss the RTO, one line says how to drill that" {
+    local init
+    init="write one that does with 'rejoin init $(first_host) --set factors.fault=vanish'"
+    sums_up "$STOP, $DIES"
+    tail -n 1 out > verdict
+    sums_up "$STOP, $DIES
+  a dead machine would $UNTESTED; $init" --set study.rto=30s
+    tail -n 1 out | diff verdict -
+    sums_up "$STOP, $DIES
+  a dead machine could $UNTESTED; to test it, add --set factors.fault=vanish" --set study.rto=95s --set 'cluster.command.vanish=[echo]'
+}
+
+@test "there is no such line if the RTO is kept, if the plan's own fault misses it, or if the master is spared" {
+    sums_up "$STOP, $DIES" --set study.rto=100s
+    sums_up "$STOP, $DIES" --set study.rto=1s
+    sums_up "$STOP, 92 to 100 s if it hangs, $DIES" "${COMMANDS[@]}" --set 'factors.fault=[stop, pause]' --set study.rto=30s
+    sums_up "$STOP, $DIES" --set study.rto=30s --set factors.target=non_master
 }
 
 @test "each node is asked for its own settings" {
