@@ -208,6 +208,14 @@ END
     [[ $output == *'index.refresh_interval is 9s, and was 1s in shop at the start'* ]]
 }
 
+@test "a bootstrap setting that disappears during a hook is no change" {
+    echo '{"*": {"settings": {"cluster.initial_master_nodes": ["n1", "n2", "n3"]}}}' > "$sim/info"
+    hook_plan '.factors.fault = "noop" | .limits.noop = "100ms"'
+    study
+    [ "$status" -eq 0 ]
+    [ "$(sqlite3 s.sqlite 'SELECT DISTINCT key FROM v_application, json_each(changes)')" = tuning ]
+}
+
 @test "any other setting with the value all differs from one that is not set" {
     echo '{"cluster.no_master_block": "all"}' > tuned.json
     hook_plan '.factors.fault = "noop" | .limits.noop = "100ms" |
