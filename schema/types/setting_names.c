@@ -18,6 +18,11 @@ bool setting_is_of_elections(const char *name)
 	return false;
 }
 
+bool setting_lists_seeds(const char *name)
+{
+	return str_same(name, "discovery.seed_hosts") || str_same(name, "discovery.seed_providers");
+}
+
 static bool does_other_end_with(const char *ending, const char *name, const char *const *names,
 				size_t n)
 {

@@ -17,6 +17,8 @@
 
 /* True if it affects elections, fault detection or discovery. SQL has this function, too. */
 bool setting_is_of_elections(const char *name);
+/* True of the seed hosts and their providers, which start scripts often write anew each time. */
+bool setting_lists_seeds(const char *name);
 
 /* Returns what people read for a setting: the fewest last parts of its name with which no other of
  * the n names ends, such as "leader_check.timeout". The result points into name. */

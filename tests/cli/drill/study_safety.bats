@@ -216,6 +216,20 @@ END
     [ "$(sqlite3 s.sqlite 'SELECT DISTINCT key FROM v_application, json_each(changes)')" = tuning ]
 }
 
+@test "seed hosts are compared as sets" {
+    seeds() { jq 'map_values({settings: {"discovery.seed_hosts": .}})' <<< "$1"; }
+    seeds '{"*": ["a", "[::1]:9300", "b"]}' > "$sim/info"
+    seeds '{"*": "b, a, [::1]:9300", "n2": ["[::1]:9300", "b", "a", "a"]}' > tuned.json
+    hook_plan '.factors.fault = "noop" | .limits.noop = "100ms" | .hooks.apply = "test $REJOIN_VARIANT = plain || cp tuned.json sim/info"'
+    study
+    [ "$status" -eq 0 ]
+    [[ $output == *'no difference from the start'* ]]
+    seeds '{"*": ["b", "a"]}' > tuned.json
+    db=fewer.sqlite study
+    [ "$status" -eq 5 ]
+    [[ $output == *'discovery.seed_hosts is a,b, and was [::1]:9300,a,b at the start'* ]]
+}
+
 @test "any other setting with the value all differs from one that is not set" {
     echo '{"cluster.no_master_block": "all"}' > tuned.json
     hook_plan '.factors.fault = "noop" | .limits.noop = "100ms" |
