@@ -11,6 +11,8 @@
 
 /* The label of the rows of cluster that hold what a run has found: see schema/README.md. */
 #define VARIANTS_AS_FOUND "(as found)"
+/* The name of the nodes' heap size among the settings of a variant. */
+#define VARIANTS_HEAP "heap"
 /* In a study of sizes, this is the only "setting": the names of the spares that are down. */
 #define VARIANTS_STOPPED "stopped nodes"
 

@@ -85,7 +85,7 @@ refuses() {
     rejoin summary both.sqlite --pool
 }
 
-@test "the heap size is recorded, and a changed or missing one prevents neither --resume nor --pool" {
+@test "the heap size is recorded, and only a clearly different one prevents --resume, but not --pool" {
     sim_start "$BATS_TEST_TMPDIR/sim"
     cluster_has ''
     drill small.sqlite
@@ -94,7 +94,7 @@ refuses() {
     drill unknown.sqlite
     head=$(sqlite3 unknown.sqlite 'SELECT lower(hex(head)) FROM study_seal')
     echo 8589934592 > "$sim/heap"
-    drill small.sqlite --resume --set trials=3
+    refuses "$HEAP is 8589934592, but the recording has 268435456" drill small.sqlite --resume --set trials=3
     drill unknown.sqlite --resume --set trials=2
     drill large.sqlite
     [ "$(value small.sqlite $HEAP)" = '268435456|node' ]
