@@ -32,6 +32,10 @@ bool profile_differs(const struct profile *a, const struct profile *b, const cha
 /* Adds the old value of a setting that differs; of an index setting, that of each changed index. */
 void profile_add_old_value(const struct profile *old, const struct profile *now, const char *name,
 			   struct str *text);
+/* Returns the value of a setting that differs in other, for a sentence. If both have the same list
+ * of values for an index setting, it names the indices that differ. The caller frees the text. */
+char *profile_changed_value(const struct profile *profile, const struct profile *other,
+			    const char *name);
 /* Returns name -> [before, after] for each setting that differs; null stands for "not set". */
 json_t *profile_changes(const struct profile *before, const struct profile *after);
 bool profile_has_index_setting(const json_t *changes);

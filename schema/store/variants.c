@@ -22,6 +22,21 @@ int variants_read(struct store *store, int64_t study_id, struct variants *ret_va
 	return err->code;
 }
 
+/* Of an index setting, settings only lists the distinct values. If a change leaves that list as it
+ * was, it names the indices instead. */
+static bool names_indices(json_t *changes, const json_t *settings)
+{
+	const char *name;
+	json_t *change;
+
+	json_object_foreach (changes, name, change)
+		if (str_starts(name, "index.") && json_is_array(change) &&
+		    !str_same(json_string_value(json_array_get(change, 1)),
+			      variants_value(settings, name)))
+			return true;
+	return false;
+}
+
 void variants_add(struct variants *variants, const char *label, json_t *settings, json_t *changes,
 		  int64_t held_bytes)
 {
@@ -29,8 +44,9 @@ void variants_add(struct variants *variants, const char *label, json_t *settings
 		variants->changed = json_object();
 	json_object_update(variants->changed, changes);
 	if (!variants_find(variants, label))
-		vec_push(&variants->seen, (struct variant_seen){mem_strdup(label),
-								json_incref(settings), held_bytes});
+		vec_push(&variants->seen,
+			 (struct variant_seen){mem_strdup(label), json_incref(settings), held_bytes,
+					       names_indices(changes, settings)});
 }
 
 char *variants_describe_left(struct store *store, int64_t session_id, struct err *err)
@@ -97,6 +113,8 @@ bool variants_look_alike(const struct variants *variants, const struct variant_s
 	const char *name;
 	json_t *change;
 
+	if (a != b && (a->differs_by_index || b->differs_by_index))
+		return false;
 	json_object_foreach (variants->changed, name, change)
 		if (!have_same_value(a, b, name))
 			return false;

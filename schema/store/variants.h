@@ -20,6 +20,8 @@ struct variant_seen {
 	char *label;	    /* of its clusters: its name or value */
 	json_t *settings;   /* name -> text, also of "heap" and "version"; see variants_value */
 	int64_t held_bytes; /* of all shard copies; -1: not known */
+	/* Its hook has changed an index in a way that settings does not show. */
+	bool differs_by_index;
 };
 
 /* {0} is empty. */

@@ -195,6 +195,22 @@ END
     rejoin heal s.sqlite
 }
 
+@test "such an index is also noticed if other indices have both of its values" {
+    indices '{"shop": "1s", "search": "1s", "logs": "9s"}' > "$sim/responses"
+    indices '{"shop": "9s", "search": "1s", "logs": "9s"}' > tuned.json
+    cp "$sim/responses" plain.json
+    hook_plan ".factors.fault = \"noop\" | .limits.noop = \"100ms\" | .hooks.restore = \"true\" |
+        .hooks.apply = \"$(respond '$REJOIN_VARIANT.json')\""
+    study
+    [ "$status" -eq 5 ]
+    [[ $output == *'changed index.refresh_interval from 1s in shop to 9s in shop'* ]]
+    [[ $output == *'index.refresh_interval is 9s in shop, and was 1s in shop at the start'* ]]
+    [[ $output$(rejoin summary s.sqlite --full) != *alike* ]]
+    run -5 rejoin heal s.sqlite
+    cp plain.json "$sim/responses"
+    rejoin heal s.sqlite
+}
+
 @test "such an index is also noticed if the baseline had its only turn before --resume" {
     indices '{"shop": "1s"}' > "$sim/responses"
     indices '{"shop": "9s"}' > later.json
