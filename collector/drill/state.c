@@ -18,5 +18,5 @@ size_t drill_n_slots_after(const struct drill *d, const struct schedule_slot *sl
 
 bool drill_was_cut_short(const struct drill *d, int code)
 {
-	return code == ERR_INTERRUPTED && !d->is_study_over;
+	return code == ERR_INTERRUPTED && !d->is_study_over && !d->has_edited_settings;
 }

@@ -108,6 +108,18 @@ refuses() {
     [ "$(tr -s '\n ' ' ' < pooled | grep -c 'heap size')" -eq 0 ]
 }
 
+@test "after a restart has put edited settings into effect, the proposed command restarts all nodes" {
+    sim_start "$BATS_TEST_TMPDIR/sim"
+    drill a.sqlite
+    run drill a.sqlite --resume --set trials=3 --set "hooks.before_trial=echo 8589934592 > $sim/heap"
+    echo "$output"
+    [ "$status" -eq 1 ]
+    [[ $output != *--resume* ]]
+    eval "${output##*Next: }"
+    [ "$(sqlite3 a-restart.sqlite "SELECT count(DISTINCT victim_node_id) FROM trial WHERE outcome = 'recovered'")" -eq 3 ]
+    drill new.sqlite
+}
+
 @test "after ten nodes, a default of a tuning setting is not repeated" {
     python3 -c 'import json
 print(json.dumps({"nodes": [[f"n{i}", "md" if i < 4 else "d", {}] for i in range(1, 12)]}))' > "$BATS_TEST_TMPDIR/layout.json"
