@@ -87,6 +87,7 @@ struct allocation_index {
 	"*.cluster.routing.allocation.include,"                                                    \
 	"*.cluster.routing.allocation.exclude,"                                                    \
 	"*.cluster.routing.allocation.same_shard,"                                                 \
+	"*.cluster.routing.allocation.unassigned,"                                                 \
 	"*." ALLOCATION_CLUSTER_LIMIT ","                                                          \
 	"*.cluster.routing.allocation.cluster_concurrent_rebalance,"                               \
 	"*.cluster.routing.rebalance.enable,"                                                      \

@@ -53,23 +53,27 @@ static void add_distinct_delays(struct str *text, const int64_t *sorted_us, size
 	}
 }
 
-bool tuning_read_delay(const json_t *index, int64_t *ret_us)
+bool tuning_read_delay(const json_t *index, const char *cluster_delay, int64_t *ret_us)
 {
 	static const struct setting delay = {.type = TYPE_TIME, .most = INT64_MAX};
 	const char *value = json_text_at(index, "settings." SETTING_DELAY);
 
+	if (!value)
+		value = cluster_delay;
 	*ret_us = DEFAULT_DELAY_US;
 	return !value || setting_parse(&delay, value, ret_us);
 }
 
-char *tuning_list_delays(const json_t *state, bool *ret_is_set)
+char *tuning_list_delays(const json_t *state, const char *cluster_delay, bool *ret_is_set)
 {
 	vec_auto VEC(int64_t) delays_us = {0};
 	str_auto struct str text = STR_INIT;
 	const json_t *index;
 	const char *name;
+	int64_t default_us;
 
-	if (!json_text_at(state, "cluster_uuid"))
+	if (!json_text_at(state, "cluster_uuid") ||
+	    !tuning_read_delay(NULL, cluster_delay, &default_us))
 		return NULL;
 	json_object_foreach (json_at(state, "metadata.indices"), name, index) {
 		int64_t us;
@@ -78,13 +82,13 @@ char *tuning_list_delays(const json_t *state, bool *ret_is_set)
 		if (response_is_probe_index(name) || response_is_system_index(name) ||
 		    str_same(json_text_at(index, "state"), "close"))
 			continue;
-		if (!tuning_read_delay(index, &us))
+		if (!tuning_read_delay(index, cluster_delay, &us))
 			return NULL;
 		*ret_is_set |= json_text_at(index, "settings." SETTING_DELAY) != NULL;
 		vec_push(&delays_us, us);
 	}
 	if (!delays_us.n)
-		vec_push(&delays_us, DEFAULT_DELAY_US);
+		vec_push(&delays_us, default_us);
 	vec_sort(&delays_us, vec_compare_int64);
 	add_distinct_delays(&text, delays_us.v, delays_us.n);
 	return text.n <= LIMIT_TEXT_BYTES ? str_take(&text) : NULL;
