@@ -14,8 +14,9 @@ char *plan_secrets_command_line(const struct plan *plan, int argc, char **argv);
 /* heal runs the commands of a recorded plan and its hooks.after_rejoin, so these cannot be masked.
  * ERR_USAGE if one has a password in a URL. Call it before plan_secrets_mask. */
 int plan_secrets_check_commands(const struct plan *plan, struct err *err);
-/* ERR_USAGE if a command that would be recorded contains the cluster's own secret, unless that is
- * short enough to occur by chance. Call it before plan_secrets_mask. */
+/* ERR_USAGE if a command that would be recorded contains the cluster's own secret, unless that may
+ * occur by chance or is a recorded name. Call it once the nodes are identified, if they will be,
+ * and before plan_secrets_mask. */
 int plan_secrets_check_cluster_secret(const struct plan *plan, struct err *err);
 
 #endif

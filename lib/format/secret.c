@@ -9,7 +9,7 @@
 #define MASK "***"
 
 /* Shorter values also occur by chance inside other words. */
-enum { DISTINCT_IN_MESSAGE = 4, DISTINCT_IN_LOG = 16 };
+enum { DISTINCT_IN_MESSAGE = 4, DISTINCT_AS_WORD = 6, DISTINCT_IN_LOG = 16 };
 
 struct secret {
 	char *value;
@@ -592,9 +592,25 @@ void secret_mask_log(struct str *text)
 	mask_text(text, true);
 }
 
-bool secret_is_distinct(const char *value)
+/* With the underscore, the password "password" is not found in the key password_env. */
+static bool is_part_of_name(char c)
 {
-	return value && strlen(value) >= DISTINCT_IN_LOG;
+	return isalnum((unsigned char)c) || c == '_';
+}
+
+const char *secret_find(const char *text, const char *value)
+{
+	size_t n = value ? strlen(value) : 0;
+
+	if (n < DISTINCT_AS_WORD)
+		return NULL;
+	for (const char *at = text; (at = strstr(at, value)); at++) {
+		bool begins_word = at == text || !is_part_of_name(at[-1]);
+
+		if (n >= DISTINCT_IN_LOG || (begins_word && !is_part_of_name(at[n])))
+			return at;
+	}
+	return NULL;
 }
 
 bool secret_has_credentials(const char *text)

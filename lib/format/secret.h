@@ -23,8 +23,9 @@ void secret_mask_message(struct str *text);
  * "org.elasticsearch" stays as it is. A short secret is only masked as a word of its own. It also
  * masks the values of options and variables whose names suggest a secret. */
 void secret_mask_log(struct str *text);
-/* True if the value is so long that it does not occur in a text by chance; false for NULL. */
-bool secret_is_distinct(const char *value);
+/* Returns where a command or a plan first has this secret, or NULL. A short one only counts as a
+ * whole word, and a very short one not at all, because these occur by chance. value may be NULL. */
+const char *secret_find(const char *text, const char *value);
 
 /* Notes the password of an argument such as [--option=][scheme://]user:password@host. It may have
  * any characters, because the end of the argument is known. */
