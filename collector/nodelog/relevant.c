@@ -13,6 +13,7 @@ static const char *const relevant_loggers[] = {
 	/* start, stop and failure */
 	"o.[eo].b.[[:upper:]]*",
 	"o.[eo].n.Node",
+	"o.[eo].n.ShutdownPrepareService",
 	"o.[eo].n.NativeAccess",
 	"o.[eo].e.NodeEnvironment",
 	"o.[eo].p.PluginsService",
@@ -45,11 +46,30 @@ static const char *const relevant_loggers[] = {
 	NULL,
 };
 
+/* Their exceptions explain a start, a stop, an election or a refused join. Those of the other
+ * loggers may quote a document or a query. */
+static const char *const explaining_loggers[] = {
+	"o.[eo].b.*",
+	"o.[eo].n.*",
+	"o.[eo].e.NodeEnvironment",
+	"o.[eo].p.PluginsService",
+	"o.[eo].g.GatewayMetaState",
+	"o.[eo].g.PersistedClusterStateService",
+	"o.[eo].m.f.FsHealthService",
+	"o.[eo].c.c.*",
+	"o.[eo].c.NodeConnectionsService",
+	"o.[eo].d.*",
+	NULL,
+};
+
 /* These loggers also write about requests and users, so only one kind of message is relevant. */
 static const struct {
 	const char *logger, *message;
 } relevant_messages[] = {
 	{"o.[eo].h.AbstractHttpServerTransport", "publish_address *"},
+	{"o.[eo].h.AbstractHttpServerTransport", "*waiting * for clients to close connections"},
+	{"o.[eo].h.AbstractHttpServerTransport", "still waiting on * client connections to close"},
+	{"o.[eo].i.e.*Engine", "*failed engine [[]*"},
 	{"o.[eo].i.s.IndexShard", "*] primary-replica resync completed *"},
 	{"o.[eo].c.s.ClusterSettings", "updating [[]cluster.routing.*"},
 	{"o.[eo].c.s.DiagnosticTrustManager", "failed to establish trust *transport.ssl*"},
@@ -87,10 +107,8 @@ static bool has_event(const char *line)
 	return events.n > 0;
 }
 
-static bool is_relevant_entry(const char *line, const struct log_head *head, const char *message)
+static bool is_relevant_entry(const char *line, const char *logger, const char *message)
 {
-	mem_auto char *logger = abbreviate_logger(head->logger);
-
 	/* Some log collectors drop the logger. */
 	if (has_event(line))
 		return true;
@@ -177,20 +195,103 @@ static bool is_frame(const char *text)
 	return matches_any(frames, text);
 }
 
+/* The server goes on after these, unless the thread is the one that starts it. */
+static bool is_uncaught_by_worker(const char *text)
+{
+	static const char *const of_any[] = {UNCAUGHT "*", "uncaught exception in thread [[]*",
+					     NULL};
+	static const char *const of_main[] = {UNCAUGHT "main\"*",
+					      "uncaught exception in thread [[]main]*", NULL};
+
+	return matches_any(of_any, text) && !matches_any(of_main, text);
+}
+
+/* ---- exceptions ---- */
+
+static size_t name_length(const char *text)
+{
+	size_t n = 0;
+
+	while (isalnum((unsigned char)text[n]) || (text[n] && strchr("._$", text[n])))
+		n++;
+	return n;
+}
+
+/* True if the text begins with "CLASS", "CLASS: message" or "CLASS[message]". */
+static bool begins_with_class(const char *const *classes, const char *text)
+{
+	size_t n = name_length(text);
+
+	if (text[n] && !strchr(":[", text[n]))
+		return false;
+	mem_auto char *name = mem_strndup(text, n);
+
+	return matches_any(classes, name);
+}
+
+static const char *const exception_classes[] = {"*Exception", "*Exception$*", "*ExceptionWrapper",
+						"*Error", NULL};
+
+/* Their messages explain an exit, an election or a refused connection, whoever logs them. */
+static const char *const explaining_classes[] = {
+	"java.lang.OutOfMemoryError",
+	"*.FailedToCommitClusterStateException",
+	"*.CoordinationStateRejectedException",
+	"*.NotMasterException",
+	"*.NotClusterManagerException",
+	"javax.net.ssl.*",
+	"java.security.cert.*",
+	"sun.security.*",
+	NULL,
+};
+
 /* True for "java.io.IOException: message", with which each part of a stack trace begins. */
 static bool is_exception(const char *text)
 {
 	static const char *const starts[] = {"Caused by: *", "Suppressed: *", UNCAUGHT "*", NULL};
-	static const char *const names[] = {"*Exception", "*Exception$*", "*Error", NULL};
-	mem_auto char *name = NULL;
-	size_t n = 0;
 
-	if (matches_any(starts, text))
-		return true;
-	while (isalnum((unsigned char)text[n]) || (text[n] && strchr("._$", text[n])))
-		n++;
-	name = mem_strndup(text, n);
-	return (!text[n] || strchr(":[", text[n])) && matches_any(names, name);
+	return matches_any(starts, text) || begins_with_class(exception_classes, text);
+}
+
+/* After these words, any name is the class of an exception. */
+static bool follows_introduction(const char *text, const char *at)
+{
+	static const char *const introductions[] = {"Caused by: ", "Suppressed: ", "failure [",
+						    "failure="};
+
+	for (size_t i = 0; i < sizeof introductions / sizeof *introductions; i++) {
+		size_t n = strlen(introductions[i]);
+
+		if ((size_t)(at - text) >= n && str_starts(at - n, introductions[i]))
+			return true;
+	}
+	return false;
+}
+
+/* Returns where the text begins to quote an exception's message or a document's id, or NULL. Such
+ * a message has no end that could be trusted, so the rest of the text counts as part of it. */
+static const char *find_private_part(const char *text)
+{
+	static const char *const any_class[] = {"*[[:upper:]]*", NULL};
+
+	for (const char *at = text; *at;) {
+		const char *end = at + name_length(at);
+
+		if (str_starts(at, "index id[") || str_starts(at, "delete id["))
+			return strchr(at, '[');
+		if (begins_with_class(explaining_classes, at))
+			return NULL;
+		bool is_class = begins_with_class(
+			follows_introduction(text, at) ? any_class : exception_classes, at);
+		/* The message of a wrapper is only its cause. */
+		bool is_wrapper = str_starts(end, ": ") &&
+				  begins_with_class(exception_classes, end + strlen(": "));
+
+		if (is_class && !is_wrapper)
+			return end;
+		at = end > at ? end : at + 1;
+	}
+	return NULL;
 }
 
 /* ---- the log ---- */
@@ -206,7 +307,9 @@ struct selector {
 	VEC(char *) lines;
 	enum owner owner;
 	bool is_about_transport; /* the last entry */
-	size_t message_end;	 /* the lines before this one continue an exception's message */
+	bool keeps_messages; /* Its exceptions explain a start, a stop, an election or a join. */
+	size_t message_end;  /* the lines before this one continue an exception's message */
+	bool is_message_private; /* That message is left out. */
 	struct str selected;
 };
 
@@ -245,11 +348,11 @@ static enum owner owner_of_bare_line(const struct selector *s, size_t index)
 	return matches_any(likely_failures, text) ? OWNER_RELEVANT : OWNER_UNKNOWN;
 }
 
-/* Adds only the words by which the line shows symptoms, after the first n_head bytes. */
-static void add_symptoms(struct selector *s, const char *line, size_t n_head)
+/* Returns the words by which the line shows symptoms, or NULL. The caller frees them. */
+static char *list_symptoms(const struct selector *s, const char *line)
 {
 	const struct log_slice whole = {line, strlen(line)};
-	str_auto struct str signs = STR_INIT;
+	struct str signs = STR_INIT;
 	struct symptom_discovery found;
 
 	for (enum symptom symptom = SYMPTOM_NONE; symptom < N_SYMPTOMS; symptom++) {
@@ -263,37 +366,94 @@ static void add_symptoms(struct selector *s, const char *line, size_t n_head)
 		if (found.nodes.s)
 			str_addf(&signs, " %.*s] ...", (int)found.nodes.n, found.nodes.s);
 	}
-	if (signs.n)
-		str_addf(&s->selected, "%.*s...%s\n", (int)n_head, line, signs.s);
+	return signs.n ? str_take(&signs) : NULL;
 }
 
-static void select_entry(struct selector *s, const char *line, const struct log_head *head,
+/* Adds only those words, after the first n_head bytes of the line. */
+static void add_symptoms(struct selector *s, const char *line, size_t n_head)
+{
+	mem_auto char *signs = list_symptoms(s, line);
+
+	if (signs)
+		str_addf(&s->selected, "%.*s...%s\n", (int)n_head, line, signs);
+}
+
+/* Adds an entry or an exception. Of its private part, which may be NULL, only symptoms remain. */
+static void add_line(struct selector *s, size_t index, const char *private_part)
+{
+	const char *line = s->lines.v[index];
+
+	s->is_message_private = private_part != NULL;
+	if (private_part)
+		s->message_end = find_first_frame(s, index);
+	if (!private_part || !*private_part) {
+		str_addf(&s->selected, "%s\n", line);
+		return;
+	}
+	mem_auto char *signs = list_symptoms(s, private_part);
+
+	str_addf(&s->selected, "%.*s: ...%s\n", (int)(private_part - line), line,
+		 signs ? signs : "");
+}
+
+static void select_entry(struct selector *s, size_t index, const struct log_head *head,
 			 struct log_slice message)
 {
+	const char *line = s->lines.v[index];
+	mem_auto char *logger = abbreviate_logger(head->logger);
 	size_t n_head = (size_t)(head->logger.s - line) + head->logger.n + strlen("] ");
 
 	s->is_about_transport = symptom_is_about_transport(head->logger, message);
-	s->owner = is_relevant_entry(line, head, message.s) ? OWNER_RELEVANT : OWNER_OTHER_ENTRY;
+	s->owner = is_relevant_entry(line, logger, message.s) ? OWNER_RELEVANT : OWNER_OTHER_ENTRY;
+	s->keeps_messages = s->owner == OWNER_RELEVANT && !is_uncaught_by_worker(message.s) &&
+			    (matches_any(explaining_loggers, logger) || has_event(line));
+	s->is_message_private = false;
 	if (s->owner == OWNER_RELEVANT)
-		str_addf(&s->selected, "%s\n", line);
+		add_line(s, index, s->keeps_messages ? NULL : find_private_part(message.s));
 	else if (s->is_about_transport) /* Its stack trace may have a symptom that needs this. */
 		str_addf(&s->selected, "%.*s... " SYMPTOM_TRANSPORT " ...\n", (int)n_head, line);
 	if (s->owner != OWNER_RELEVANT)
 		add_symptoms(s, line, n_head);
 }
 
+/* Without frames, only a line that no document would have ends the message. */
+static bool continues_private_message(const struct selector *s, size_t index)
+{
+	const char *text = skip_prefix(s->lines.v[index]);
+
+	if (!s->is_message_private)
+		return false;
+	if (index < s->message_end)
+		return true;
+	return !is_frame(text) && !is_exception(text) && !matches_any(certain_failures, text);
+}
+
+/* True if the JVM or the launcher says here that the exceptions below are its own. */
+static bool announces_failure(const char *text)
+{
+	if (is_exception(text))
+		return str_starts(text, UNCAUGHT);
+	return matches_any(certain_failures, text) || str_starts(text, "ERROR: ") ||
+	       str_starts(text, "Error: ");
+}
+
 static void select_bare_line(struct selector *s, size_t index)
 {
-	const char *line = s->lines.v[index];
+	const char *line = s->lines.v[index], *text = skip_prefix(line);
 
 	s->owner = owner_of_bare_line(s, index);
-	if (s->owner != OWNER_RELEVANT) {
+	if (s->owner != OWNER_RELEVANT || continues_private_message(s, index)) {
 		add_symptoms(s, line, 0);
 		return;
 	}
-	str_addf(&s->selected, "%s\n", line);
-	if (is_exception(skip_prefix(line)))
-		s->message_end = find_first_frame(s, index);
+	if (index >= s->message_end && announces_failure(text))
+		s->keeps_messages = !is_uncaught_by_worker(text);
+	if (!is_exception(text)) {
+		add_line(s, index, NULL);
+		return;
+	}
+	s->message_end = find_first_frame(s, index);
+	add_line(s, index, s->keeps_messages ? NULL : find_private_part(text));
 }
 
 /* Ends each line with a NUL. A NUL in a line, which a power cut can leave, also ends it. */
@@ -326,7 +486,7 @@ void relevant_select(struct str *log)
 
 		n_before_last = s.selected.n;
 		if (message.s)
-			select_entry(&s, line, &head, message);
+			select_entry(&s, i, &head, message);
 		else
 			select_bare_line(&s, i);
 	}

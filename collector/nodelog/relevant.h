@@ -2,8 +2,9 @@
  *
  * A log also has users' queries, documents and names, so a line is left out unless it is known to
  * concern the node's start, stop or failure, the cluster's coordination, or shard allocation. An
- * entry is judged by its logger, and keeps its stack trace. The JVM and the launcher use no logger,
- * so their lines are recognized by their wording. */
+ * entry is judged by its logger. It keeps the classes and frames of its exceptions, but their
+ * messages only if they explain a start, a stop, an election or a refused join. The JVM and the
+ * launcher use no logger, so their lines are recognized by their wording. */
 #ifndef REJOIN_COLLECTOR_NODELOG_RELEVANT_H
 #define REJOIN_COLLECTOR_NODELOG_RELEVANT_H
 

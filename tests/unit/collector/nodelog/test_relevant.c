@@ -66,6 +66,66 @@ static void a_stack_trace_goes_with_its_entry(void **state)
 	       STARTED "a.BException\n");
 }
 
+#define SHARD(message) ENTRY("o.e.c.r.a.AllocationService", message)
+#define FRAME "\tat a.B.c(B.java:1)\n"
+
+static void only_an_exception_that_explains_keeps_its_message(void **state)
+{
+	(void)state;
+	expect(SHARD("a") "a.BException: card\n# card\n" FRAME "Caused by: [b/c] DException[card]\n"
+			  "\tSuppressed: a.TooMany: card\nCaused by: a.BException: a.CError: "
+			  "card\nERROR: card\n",
+	       SHARD("a") "a.BException: ...\n" FRAME "Caused by: [b/c] DException: ...\n"
+			  "\tSuppressed: a.TooMany: ...\nCaused by: a.BException: a.CError: ...\n");
+	expect(SHARD("a") "a.BException: card: No space left on device\n",
+	       SHARD("a") "a.BException: ... No space left on device ...\n");
+	expect(SHARD("a") "a.BException\n" FRAME "Killed\n",
+	       SHARD("a") "a.BException\n" FRAME "Killed\n");
+	expect(ENTRY("o.e.b.Handler",
+		     "uncaught exception in thread [search]") "a.BException: card\n",
+	       ENTRY("o.e.b.Handler",
+		     "uncaught exception in thread [search]") "a.BException: ...\n");
+	expect(STARTED
+	       "Exception in thread \"search\" a.BException: card\nCaused by: a.CError: card\n",
+	       STARTED
+	       "Exception in thread \"search\" a.BException: ...\nCaused by: a.CError: ...\n");
+
+	expect_kept(ENTRY("o.e.b.Handler", "uncaught exception in thread [main]") TRACE);
+	expect_kept(ENTRY("o.e.c.c.JoinHelper", "failed to join, failure=a.BException: b") TRACE);
+	expect_kept(SHARD("a") "Exception in thread \"main\" " TRACE);
+	expect_kept(
+		ENTRY("o.e.c.s.MasterService", "a") "a.FailedToCommitClusterStateException: b\n");
+	expect_kept(ENTRY("o.e.t.TcpTransport",
+			  "a") "a.DecoderException: javax.net.ssl.SSLException: b\n");
+}
+
+static void an_entry_ends_where_it_quotes_an_exception(void **state)
+{
+	(void)state;
+	expect(SHARD("failing shard, failure [BException[card]; nested: CException[card]]"),
+	       SHARD("failing shard, failure [BException: ..."));
+	expect(SHARD("failing shard, failure=a.TooMany: card") "card\n" FRAME,
+	       SHARD("failing shard, failure=a.TooMany: ...") FRAME);
+	expect(SHARD("details[failed shard, failure a.BException: card]"),
+	       SHARD("details[failed shard, failure a.BException: ..."));
+	expect(ENTRY("o.e.i.e.Engine", "[a][0] failed engine [index id[card] origin[REPLICA]]"),
+	       ENTRY("o.e.i.e.Engine", "[a][0] failed engine [index id: ..."));
+	expect_kept(SHARD("failure [null], failure=null, markAsStale=true"));
+}
+
+static void a_slow_shutdown_and_a_corrupt_index_are_kept(void **state)
+{
+	(void)state;
+	expect_kept(
+		ENTRY("o.e.n.ShutdownPrepareService", "timed out while waiting [5s] for [2] tasks")
+			ENTRY("o.e.h.AbstractHttpServerTransport",
+			      "timed out while waiting [50]ms for clients to close connections"));
+	expect(ENTRY("o.o.i.e.Engine",
+		     "[a][0] failed engine [merge failed]") "a.CorruptIndexException: b\n" FRAME,
+	       ENTRY("o.o.i.e.Engine",
+		     "[a][0] failed engine [merge failed]") "a.CorruptIndexException: ...\n" FRAME);
+}
+
 static void failures_of_the_jvm_and_the_launcher_are_kept(void **state)
 {
 	(void)state;
@@ -109,6 +169,9 @@ int main(void)
 		cmocka_unit_test(an_entry_is_judged_by_its_logger),
 		cmocka_unit_test(json_is_judged_alike),
 		cmocka_unit_test(a_stack_trace_goes_with_its_entry),
+		cmocka_unit_test(only_an_exception_that_explains_keeps_its_message),
+		cmocka_unit_test(an_entry_ends_where_it_quotes_an_exception),
+		cmocka_unit_test(a_slow_shutdown_and_a_corrupt_index_are_kept),
 		cmocka_unit_test(failures_of_the_jvm_and_the_launcher_are_kept),
 		cmocka_unit_test(of_other_lines_only_a_symptom_remains),
 		cmocka_unit_test(a_line_without_an_end_gets_none),
