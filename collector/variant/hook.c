@@ -1,6 +1,6 @@
 /* Runs hooks.apply and hooks.restore. A rolling restart that is cut off leaves a node down, so a
- * hook gets no signal from rejoin, and writes to a file instead of a pipe. While it runs, that file
- * is locked, which tells a later heal to wait. */
+ * hook gets no signal from rejoin, and its output goes to a file instead of through rejoin. While
+ * it runs, that file is locked, which tells a later heal to wait. */
 #include "collector/cluster/locate.h"
 #include "collector/cluster/user_env.h"
 #include "collector/driver/subprocess.h"
@@ -26,9 +26,20 @@ enum { EXIT_NO_SCRIPT = 2, EXIT_NOT_RUN = 126, EXIT_NOT_FOUND = 127 };
 
 /* This shell holds the lock, as descriptor 3. The hook does not inherit it, because a node that it
  * starts would keep it. The trap keeps the lock until the hook has ended, even if somebody sends
- * both a signal. $0 is the key, $1 the hook, and $2 its title. */
-static const char holder[] = "trap : HUP INT TERM; echo \"== $2, pid $$\"; "
-			     "/bin/sh -ec \"$1\" \"$0\" 3>&-; exit $?";
+ * both a signal. $0 is the key, $1 the hook, and $2 its title.
+ *
+ * On a full disk, sh -e would end the hook at its first echo. So a copier writes the log, and
+ * discards the rest once that fails. It may have to outlast the hook, for what that has left in the
+ * background. Descriptor 4 is the log, and 5 carries the hook's exit code. After a failure, the log
+ * is read, so the copier gets a second to finish. */
+static const char holder[] =
+	"stay='trap : HUP INT TERM'; $stay; echo \"== $2, pid $$\"; exec 4>&1\n"
+	"{ $stay; { $stay; /bin/sh -ec \"$1\" \"$0\" 2>&1 3>&- 4>&- 5>&-; echo $? >&5; } |\n"
+	"  { trap '' HUP INT TERM XFSZ; exec 3<&0\n"
+	"    { exec <&3 3<&-; cat >&4 || cat > /dev/null; } & }\n"
+	"} 5>&1 | { trap '' HUP INT TERM; read -r code; [ \"$code\" = 0 ] || timeout -s KILL 1 "
+	"cat\n"
+	"  exit \"${code:-1}\"; }";
 
 /* ---- the log --------------------------------------------------------------------------------- */
 

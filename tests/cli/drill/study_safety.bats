@@ -323,6 +323,29 @@ END
     [ "$(< lc_all)" = C.UTF-8 ]
 }
 
+@test "a hook restores the cluster even if its output cannot be written" {
+    hook_plan '.factors.fault = "noop" | .limits.noop = "100ms" |
+        .hooks.restore = "seq 300000; echo restoring; echo restoring >&2; sh apply.sh plain"'
+    # The limit on file sizes stands for a disk with 1 MB left for the log.
+    truncate -s 20M s.sqlite.hooks.log
+    run prlimit --fsize=$((21 << 20)) --core=0 rejoin run study.yml --yes --db s.sqlite
+    echo "$output"
+    [ "$status" -eq 0 ]
+    grep -aqx 1000 s.sqlite.hooks.log
+    run ! grep -aq restoring s.sqlite.hooks.log
+}
+
+@test "what a hook leaves in the background can write to the log, and holds nothing back" {
+    hook_plan '.factors.fault = "noop" | .limits.noop = "100ms" |
+        .hooks.apply = "{ while [ -e held ]; do sleep 0.02; done; echo late; } & test $REJOIN_VARIANT = plain"'
+    touch held
+    study
+    [ "$status" -eq 3 ]
+    [ "$(persistent)" = '{}' ]
+    rm held
+    wait_for grep -q late s.sqlite.hooks.log
+}
+
 @test "no hook runs if its log is a link or a pipe" {
     hook_plan '.factors.fault = "noop" | .limits.noop = "100ms"'
     touch victim
