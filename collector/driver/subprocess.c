@@ -138,6 +138,17 @@ static void remove_private_folder(struct subprocess *call)
 	call->private.folder = NULL;
 }
 
+/* The sweeper forks when its socket is closed, so this does not wait for the program. */
+static void leave_private_folder(struct subprocess *call)
+{
+	if (!call->private.folder)
+		return;
+	close(call->private.sweeper_fd);
+	waitpid(call->private.sweeper_pid, NULL, 0);
+	free(call->private.folder);
+	call->private.folder = NULL;
+}
+
 static void call_free(struct subprocess *call)
 {
 	remove_private_folder(call);
@@ -196,7 +207,10 @@ static void on_end(void *arg, int64_t earliest_us, int64_t now_us)
 	if (call->ends_its_group)
 		subprocess_cancel(call);
 	waitpid(call->pid, &status, 0);
-	remove_private_folder(call);
+	if (call->ends_its_group || call->timed_out)
+		remove_private_folder(call);
+	else
+		leave_private_folder(call);
 	drain(&call->out);
 	drain(&call->error_output);
 	result->done_us = now_us;
@@ -226,11 +240,7 @@ pid_t subprocess_pid(const struct subprocess *call)
 
 void subprocess_leave(struct subprocess *call)
 {
-	/* From now on, the sweeper looks after the folder. */
-	if (call->private.folder)
-		close(call->private.sweeper_fd);
-	free(call->private.folder);
-	call->private.folder = NULL;
+	leave_private_folder(call);
 	call_free(call);
 }
 
@@ -331,12 +341,16 @@ static int start(struct subprocess *call, const struct subprocess_spec *spec, st
 	return err->code;
 }
 
-/* Removes the folder $0 if the collector cannot. It reads the program's pid, waits until the
- * collector has closed the socket, and then until the program has ended. In a container, nobody may
- * reap that program, so a zombie counts as ended. */
+/* Removes the folder $0 once nothing uses it. It reads the program's pid, and waits until the
+ * collector has closed the socket. Then it waits for the program's session, and for any process
+ * that has left that session but has the path in its environment. In a container, nobody may reap
+ * these, so a zombie counts as ended. It looks twice, because a process that forks and exits can
+ * escape one look. */
 static const char sweeper[] =
-	"trap '' HUP INT TERM; read -r pid <&3; read -r nothing <&3; "
-	"while grep -qs '^State:.[^ZX]' \"/proc/$pid/status\"; do sleep 0.2; done; rm -rf \"$0\"";
+	"trap '' HUP INT TERM; read -r pid <&3; read -r nothing <&3\n"
+	"is_used() { grep -qsE \"\\) [^ZX] [0-9]+ [0-9]+ $pid \" /proc/[0-9]*/stat ||\n"
+	"  grep -qsF \"=$0/\" /proc/[0-9]*/environ; }\n"
+	"{ while is_used || is_used; do sleep 1; done; rm -rf \"$0\"; } &";
 
 static int start_sweeper(struct subprocess *call, struct err *err)
 {

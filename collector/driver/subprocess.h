@@ -45,7 +45,8 @@ struct subprocess_files {
 };
 
 /* A file with secrets, which only one call gets. It is in a private folder, in memory if possible.
- * That is removed when the program has ended, even if the collector has died by then. */
+ * That is removed soon after the program and what it has left in the background have ended, even if
+ * the collector has died by then. */
 struct subprocess_private_file {
 	const char *variable; /* gets its path, whatever envp says */
 	const char *text;     /* NULL: there is no such file */

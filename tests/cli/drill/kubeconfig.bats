@@ -62,35 +62,46 @@ files_are_gone() { ! xargs -n1 dirname < paths | xargs ls -d 2> /dev/null | grep
     [ "$(cut -d' ' -f2- seen | sort -u)" = 'staging logs' ]
     [ "$(xargs < modes)" = '600 700' ]
     [ -z "$(sort paths | uniq -d)" ]
-    files_are_gone
+    wait_for files_are_gone
     cmp config before
     grep -q token-of-me copy
     run ! grep -a token-of-me said d.sqlite d.sqlite.hooks.log
 }
 
-@test "after kill -9, a hook keeps its file until it has ended, whatever it leaves in the background" {
+@test "after kill -9, a hook keeps its file until it has ended" {
     for hook in apply before_trial; do
         study "{$hook: \"sh hook.sh\"}"
-        echo 'note "$0"; sleep 120 > /dev/null 2>&1 & echo $! > daemon; while [ -e hold ]; do sleep 0.05; done' > hook.sh
-        rm -f paths daemon
+        echo 'note "$0"; echo > began; while [ -e hold ]; do sleep 0.05; done' > hook.sh
+        rm -f paths began
         touch hold
         rejoin run study.yml --yes --db "$hook.sqlite" 3>&- &
         pid=$!
-        wait_for test -s daemon
+        wait_for test -s began
         kill -KILL "$pid"
         wait "$pid" || true
         were_none_removed_for_a_while
         rm hold
         wait_for files_are_gone
-        kill "$(< daemon)"
         echo true > hook.sh
         rejoin heal "$hook.sqlite"
     done
 }
 
-# The sweeper looks five times a second, and its not acting is no event to wait for.
+@test "what a hook leaves in the background keeps the file until it has ended, and rejoin does not wait" {
+    echo 'while [ -e hold ]; do sleep 0.05; done' > wait.sh
+    for launcher in 'env -i timeout 600' setsid; do
+        rm -f d.sqlite*
+        touch hold
+        rejoin run pods.yml --yes --db d.sqlite --set "hooks.before_trial=note before_trial; $launcher sh wait.sh &"
+        were_none_removed_for_a_while
+        rm hold
+        wait_for files_are_gone
+    done
+}
+
+# The sweeper looks once a second, and its not acting is no event to wait for.
 were_none_removed_for_a_while() {
-    sleep 0.6
+    sleep 1.5
     [ -e "$(tail -n 1 paths)" ]
 }
 
