@@ -106,3 +106,16 @@ job_reports() {
     [[ $(head -n 1 drill.md) == "| requirement | set-up |"* ]]
     grep -E '^\| rejoin.max.* \| fail' drill.md
 }
+
+@test "set-delay changes the indices of data streams, but no system index" {
+    cd "$BATS_TEST_TMPDIR"
+    mkdir bin
+    cat > bin/curl << 'END'
+#!/bin/sh
+[ "$3" = GET ] || exec echo "$4" >> changed
+echo '{"shop": {}, ".ds-logs-1": {}, ".opendistro_security": {}, ".ds-.fleet-1": {}}'
+END
+    chmod +x bin/curl
+    PATH=$PWD/bin:$PATH "$BATS_TEST_DIRNAME/../../../data/examples/set-delay" es1 0
+    [ "$(xargs < changed)" = 'es1/shop/_settings es1/.ds-logs-1/_settings' ]
+}
