@@ -39,6 +39,7 @@ extern const char *const past_detail_names[N_DETAILS];
 /* See problems.h. Sorted by how much they explain, the least first. */
 enum past_problem_kind {
 	PROBLEM_NONE,
+	PROBLEM_REFUSED_JOIN,
 	PROBLEM_FAILED_START,
 	PROBLEM_FATAL_ERROR,
 	PROBLEM_NO_SEEDS,

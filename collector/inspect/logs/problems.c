@@ -10,6 +10,11 @@
 #define SLOW_US (10 * US_PER_S)
 
 const struct problem_words problem_words[N_PROBLEMS] = {
+	[PROBLEM_REFUSED_JOIN] = {.name = "failed join",
+				  .sentence = "repeatedly failed to join the cluster",
+				  .advice = "look for 'failed to join' in its log",
+				  .line = PROBLEM_JOIN_WORDS ":",
+				  .least_events = 3},
 	[PROBLEM_FAILED_START] = {.name = "failed start",
 				  .sentence = "failed to start",
 				  .advice = "look for the error in its log",
@@ -78,6 +83,12 @@ size_t problems_error_name_length(const char *error)
 	return str_starts(error, PROBLEM_NO_LOCK) ? strlen(PROBLEM_NO_LOCK) : strcspn(error, ":[");
 }
 
+static void add_if_lasting(struct past *past, const struct past_problem *problem)
+{
+	if (problem->kind && problem->n_events >= problem_words[problem->kind].least_events)
+		vec_push(&past->problems, *problem);
+}
+
 /* Goes through the n events of one node. */
 static void follow_node(struct past *past, const struct past_event *events, size_t n)
 {
@@ -90,7 +101,7 @@ static void follow_node(struct past *past, const struct past_event *events, size
 		if (event->kind != PAST_PROBLEM)
 			continue;
 		if (problem->kind && from_us - problem->to_us > OVER_US) {
-			vec_push(&past->problems, *problem);
+			add_if_lasting(past, problem);
 			problem->kind = PROBLEM_NONE;
 		}
 		if (!problem->kind)
@@ -104,8 +115,7 @@ static void follow_node(struct past *past, const struct past_event *events, size
 			problem->error = event->error;
 	}
 	for (int kind = 0; kind < N_PROBLEMS; kind++)
-		if (lasting[kind].kind)
-			vec_push(&past->problems, lasting[kind]);
+		add_if_lasting(past, &lasting[kind]);
 }
 
 void problems_find(struct past *past)

@@ -14,6 +14,7 @@ struct problem_words {
 	const char *advice;
 	const char *line; /* a message that tells of it and of nothing else, for print_lines.h */
 	enum symptom symptom; /* by which a line tells of it */
+	int least_events;     /* With fewer, it is no problem. */
 	bool ends_office;     /* it can cost a master its office */
 	bool is_exit;	      /* the server exits with an error; fatal.c has the signs */
 };
@@ -24,6 +25,8 @@ extern const struct problem_words problem_words[N_PROBLEMS];
 size_t problems_error_name_length(const char *error);
 /* The name of the error if the data directory is in use, or not the server's own. */
 #define PROBLEM_NO_LOCK "failed to obtain node locks"
+/* An entry with these words has the reason in its stack trace. */
+#define PROBLEM_JOIN_WORDS "failed to join"
 
 /* Joins the events of the same problem and node into past->problems. The events must be sorted by
  * node and time. */

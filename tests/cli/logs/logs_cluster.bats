@@ -264,3 +264,33 @@ write_cut() {
     answer seeds.log
     [[ $output == *"a had no seed addresses for discovering other nodes, at 2026-01-01 00:00; check discovery.seed_hosts"* ]]
 }
+
+@test "a join that fails again and again is explained by its last cause" {
+    # refused NODE CAUSE TIME...
+    refused() {
+        local time
+        for time in "${@:3}"; do
+            entry c.c.JoinHelper "$time,000" "$1" 'failed to join {c}{id} with JoinRequest{}'
+            echo 'a.RemoteTransportException: [c][internal:cluster/coordination/join]'
+            frames
+            echo 'Caused by: java.lang.IllegalStateException: failure when sending a validation request'
+            frames
+            echo "Caused by: $2"
+            frames
+        done
+    }
+    local old='IllegalStateException: node version [8.18.2] may not join a cluster'
+    refused a "java.lang.$old" 00:00 00:10 00:20 > a.log
+    refused b 'a.BException: index [secret] is too old' 00:00 00:10 00:20 > b.log
+    answer a.log b.log
+    [[ $output == *"a repeatedly failed to join the cluster, at 2026-01-01 00:00; its log says \"$old\"."* ]]
+    [[ $output == *'b repeatedly failed to join'*'index [secret] is too old'* ]]
+    [[ $(rejoin logs --anonymize b.log) != *secret* ]]
+
+    refused a "java.lang.$old" 00:00 00:10 00:11 > twice.log
+    refused a 'a.CoordinationStateRejectedException: received a newer join' 00:00 00:10 00:20 > election.log
+    refused a 'a.BException: a different cluster uuid' 00:00 00:10 00:20 > known.log
+    for file in twice.log election.log known.log; do
+        [[ $(rejoin logs $file) != *repeatedly* ]]
+    done
+}

@@ -207,6 +207,7 @@ static void read_line(struct scan *scan, struct log_slice line, bool has_event, 
 		signs_add_below(scan, line, &at);
 		return;
 	}
+	signs_end_entry(scan);
 	if (!has_event && !is_server(&head)) {
 		scan->is_about_transport = false;
 		return;

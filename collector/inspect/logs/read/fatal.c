@@ -88,8 +88,7 @@ static void read_error(struct log_slice line, struct str *ret_error)
 		str_add_n(ret_error, error.s, error.n - (error.s[error.n - 1] == '\r'));
 }
 
-/* Returns the error that a line has, as it is to be shown, or NULL. It lives as long as past. */
-static const char *error_in(struct past *past, struct log_slice line)
+const char *fatal_error_in(struct past *past, struct log_slice line)
 {
 	str_auto struct str error = STR_INIT;
 	mem_auto char *masked = NULL;
@@ -120,7 +119,7 @@ static void add_exit(struct scan *scan, struct past_event event, struct log_slic
 {
 	scan_state_node(scan, event.node)->exit_us = event.utc_us;
 	event.kind = PAST_PROBLEM;
-	event.error = rest.n ? error_in(scan->past, rest) : NULL;
+	event.error = rest.n ? fatal_error_in(scan->past, rest) : NULL;
 	vec_push(&scan->past->events, event);
 }
 
@@ -163,7 +162,7 @@ void fatal_add_below(struct scan *scan, struct log_slice line, const struct past
 	struct past_event event = *at, *unexplained = unexplained_exit(scan, at);
 
 	if (unexplained)
-		unexplained->error = error_in(scan->past, line);
+		unexplained->error = fatal_error_in(scan->past, line);
 	/* The line does not say which of several nodes it is about. */
 	if (scan_state_is_shared(scan) || has_just_exited(scan, at))
 		return;

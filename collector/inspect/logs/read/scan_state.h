@@ -34,12 +34,15 @@ struct scan {
 	int64_t n_entries; /* lines of a server that were read */
 	int64_t n_old;	   /* lines about masters that version 6 or an older one writes */
 	int64_t n_cut, n_broken, n_zeros;
-	int64_t broken_us;	     /* when the first broken line was written */
-	int64_t last_us;	     /* time of the last line that was read; 0: none */
-	bool lacks_zone;	     /* that line does not tell its time zone */
-	const char *last_node;	     /* and whose it is */
-	bool is_about_transport;     /* and whether it is about a connection between nodes */
-	struct past_stretch stretch; /* the last times with lines */
+	int64_t broken_us;	 /* when the first broken line was written */
+	int64_t last_us;	 /* time of the last line that was read; 0: none */
+	bool lacks_zone;	 /* that line does not tell its time zone */
+	const char *last_node;	 /* and whose it is */
+	bool is_about_transport; /* and whether it is about a connection between nodes */
+	struct past_event
+		failed_join;   /* that entry, until its stack trace ends; else it has no node */
+	struct str join_cause; /* the last exception of that stack trace so far */
+	struct past_stretch stretch;		    /* the last times with lines */
 	VEC(struct past_stretch) earlier_stretches; /* those before */
 	VEC(struct scan_node) nodes;		    /* whose lines these are */
 	VEC(struct scan_role) roles;		    /* of the nodes that they name */

@@ -157,24 +157,86 @@ static const char *cluster_names_in(struct past *past, struct log_slice line)
 	return past->errors.v[past->errors.n - 1];
 }
 
+/* A problem can fill a log, so one event in ten seconds has to do. */
+static bool is_repeated_too_soon(struct scan *scan, const struct past_event *event)
+{
+	int64_t last_us = scan_state_node(scan, event->node)->problem_us[event->problem];
+
+	return llabs(event->utc_us - last_us) < 10 * US_PER_S;
+}
+
+static void push_problem(struct scan *scan, const struct past_event *event)
+{
+	scan_state_node(scan, event->node)->problem_us[event->problem] = event->utc_us;
+	vec_push(&scan->past->events, *event);
+}
+
 static void add_problem(struct scan *scan, struct log_slice line, const struct past_event *at)
 {
-	/* A problem can fill a log, so one event in this time has to do. */
-	const int64_t every_us = 10 * US_PER_S;
 	struct past_event event = *at;
-	int64_t *last_us;
 
 	event.kind = PAST_PROBLEM;
 	event.problem = problem_in(scan, line, &event.length_us);
 	if (!event.problem)
 		return;
-	last_us = &scan_state_node(scan, at->node)->problem_us[event.problem];
-	if (llabs(at->utc_us - *last_us) < every_us)
+	/* This explains a failed join better than a quotation would. */
+	scan->failed_join.node = NULL;
+	if (is_repeated_too_soon(scan, &event))
 		return;
-	*last_us = at->utc_us;
 	if (event.problem == PROBLEM_CLUSTER_NAME)
 		event.error = cluster_names_in(scan->past, line);
-	vec_push(&scan->past->events, event);
+	push_problem(scan, &event);
+}
+
+static void begin_failed_join(struct scan *scan, struct log_slice message,
+			      const struct past_event *at)
+{
+	struct log_slice rest = slice_after(message, PROBLEM_JOIN_WORDS);
+
+	if (!rest.n)
+		return;
+	scan->failed_join = *at;
+	scan->failed_join.kind = PAST_PROBLEM;
+	scan->failed_join.problem = PROBLEM_REFUSED_JOIN;
+	str_clear(&scan->join_cause);
+	if (slice_starts(rest, ": ")) /* as print_lines.c writes it */
+		str_add_n(&scan->join_cause, rest.s, rest.n);
+}
+
+static void note_join_cause(struct scan *scan, struct log_slice line)
+{
+	if (slice_starts(line, "Caused by: "))
+		line = slice_after(line, "Caused by: ");
+	else if (scan->join_cause.n)
+		return;
+	str_clear(&scan->join_cause);
+	str_add_n(&scan->join_cause, line.s, line.n);
+}
+
+static bool is_normal_in_election(struct log_slice cause)
+{
+	static const char *const signs[] = {"became follower", "received a newer join",
+					    "incoming term",   "FailedToCommit",
+					    "NotMaster",       "NotClusterManager"};
+
+	for (size_t i = 0; i < sizeof signs / sizeof *signs; i++)
+		if (slice_has(cause, signs[i]))
+			return true;
+	return false;
+}
+
+void signs_end_entry(struct scan *scan)
+{
+	const struct log_slice cause = {scan->join_cause.s, scan->join_cause.n};
+	struct past_event event = scan->failed_join;
+
+	scan->failed_join.node = NULL;
+	if (!event.node || !cause.n || is_normal_in_election(cause) ||
+	    is_repeated_too_soon(scan, &event))
+		return;
+	event.error = fatal_error_in(scan->past, cause);
+	if (event.error)
+		push_problem(scan, &event);
 }
 
 static bool says_killed_by_kernel(struct log_slice line)
@@ -228,6 +290,7 @@ void signs_add(struct scan *scan, struct log_slice message, struct log_slice own
 	if (slice_starts(message, "new_master {") || slice_starts(message, "detected_master {") ||
 	    slice_has(message, ", reason: new_master {"))
 		scan->n_old++;
+	begin_failed_join(scan, message, at);
 	add_problem(scan, message, at);
 	fatal_add(scan, message, at);
 	if (is_change)
@@ -266,6 +329,8 @@ void signs_add_below(struct scan *scan, struct log_slice line, const struct past
 	gave_up = unexplained_gave_up(scan);
 	if (gave_up)
 		signs_read_checks(line, gave_up);
+	if (scan->failed_join.node)
+		note_join_cause(scan, line);
 	add_problem(scan, line, at);
 	fatal_add_below(scan, line, at);
 	if (says_killed_by_kernel(line)) {

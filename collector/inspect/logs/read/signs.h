@@ -17,9 +17,14 @@ void signs_read_checks(struct log_slice text, struct past_event *gave_up);
 /* Adds what a line without a time says: an exception below an entry, or that the kernel has killed
  * the node, which stands in the same journal. */
 void signs_add_below(struct scan *scan, struct log_slice line, const struct past_event *at);
+/* Adds what the last entry has said together with the lines below it: why a join has failed. Call
+ * it before each entry, and at the end of the log. */
+void signs_end_entry(struct scan *scan);
 
 /* ---- fatal.c --------------------------------------------------------------------------------- */
 
+/* Returns the error that a line has, as it is to be shown, or NULL. It lives as long as past. */
+const char *fatal_error_in(struct past *past, struct log_slice line);
 /* Adds a problem if the server exits with this entry. */
 void fatal_add(struct scan *scan, struct log_slice message, const struct past_event *at);
 /* Reads a line without a time: the error below such an entry, or the last words of the JVM. */
