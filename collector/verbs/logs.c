@@ -31,15 +31,15 @@ static int read_options(const struct asked *asked, struct past *past, struct err
 	past->since_us = 0;
 	past->until_us = INT64_MAX;
 	past->clock_error_us = -1;
-	if (asked->since)
-		when_read("since", asked->since, &past->since_us, err);
-	if (asked->until)
-		when_read("until", asked->until, &past->until_us, err);
 	if (asked->timezone && !timezone_use(asked->timezone))
 		err_set(err, ERR_USAGE,
 			"--timezone: expected an offset such as +01:00 or a known time zone such "
 			"as Europe/Berlin, got '%s'",
 			asked->timezone);
+	if (asked->since)
+		when_read("since", asked->since, asked->timezone != NULL, &past->since_us, err);
+	if (asked->until)
+		when_read("until", asked->until, asked->timezone != NULL, &past->until_us, err);
 	if (asked->clock_error && !plan_value_duration(asked->clock_error, &past->clock_error_us))
 		err_set(err, ERR_USAGE, "--clock-error: expected a duration such as 50ms, got '%s'",
 			asked->clock_error);
@@ -206,7 +206,7 @@ static int run_logs(const struct opt_verb *verb, int argc, char **argv, struct e
 		OPT_TEXTS(0, "node", &asked.nodes, "NAME=FILE",
 			  "read FILE as the log of this node; may be repeated"),
 		OPT_TEXT(0, "timezone", &asked.timezone, "ZONE",
-			 "time zone for timestamps without one, e.g. Europe/Berlin"),
+			 "time zone of the logs, --since and --until, e.g. Europe/Berlin"),
 		OPT_TEXT(0, "clock-error", &asked.clock_error, "TIME",
 			 "maximum clock skew between nodes, to compare their logs", OPT_ADVANCED),
 		OPT_TEXT(0, "db", &asked.db, "FILE",

@@ -2,6 +2,7 @@
 #include "lib/clock.h"
 #include "lib/format/instant.h"
 #include "lib/mem.h"
+#include "lib/str.h"
 #include <errno.h>
 #include <stdlib.h>
 #include <string.h>
@@ -29,10 +30,10 @@ static bool read_ago(const char *text, int64_t *ret_utc_us)
 	return false;
 }
 
-static bool read_date(const char *text, int64_t *ret_utc_us)
+static bool read_date(const char *text, bool is_local, int64_t *ret_utc_us)
 {
 	static const char full[] = "0000-00-00T00:00:00.000";
-	struct instant_clock clock = {0};
+	struct instant_clock clock = {.is_local = is_local && !str_ends(text, "Z")};
 	size_t n = strlen(text);
 	mem_auto char *instant = NULL;
 
@@ -43,9 +44,10 @@ static bool read_date(const char *text, int64_t *ret_utc_us)
 	return instant_read(&clock, instant, ret_utc_us);
 }
 
-int when_read(const char *option, const char *text, int64_t *ret_utc_us, struct err *err)
+int when_read(const char *option, const char *text, bool is_local, int64_t *ret_utc_us,
+	      struct err *err)
 {
-	if (read_ago(text, ret_utc_us) || read_date(text, ret_utc_us))
+	if (read_ago(text, ret_utc_us) || read_date(text, is_local, ret_utc_us))
 		return 0;
 	return err_set(
 		err, ERR_USAGE,
