@@ -470,9 +470,19 @@ static void split_lines(struct str *log, struct selector *s)
 	}
 }
 
+static bool has_entries(const struct str *log)
+{
+	vec_auto log_events events = {};
+	struct log_counts counts;
+
+	events_parse(log->s, log->n, &events, &counts);
+	return counts.n_entries > 0;
+}
+
 void relevant_select(struct str *log)
 {
-	struct selector s = {.owner = OWNER_RELEVANT};
+	/* A node that fails before it can log only prints the exception. */
+	struct selector s = {.owner = OWNER_RELEVANT, .keeps_messages = !has_entries(log)};
 	bool is_cut_off = log->n && log->s[log->n - 1] != '\n';
 	size_t n_before_last = 0;
 

@@ -89,7 +89,9 @@ static void only_an_exception_that_explains_keeps_its_message(void **state)
 	       "Exception in thread \"search\" a.BException: card\nCaused by: a.CError: card\n",
 	       STARTED
 	       "Exception in thread \"search\" a.BException: ...\nCaused by: a.CError: ...\n");
+	expect("a.BException: card\n" STARTED, "a.BException: ...\n" STARTED);
 
+	expect_kept(TRACE);
 	expect_kept(ENTRY("o.e.b.Handler", "uncaught exception in thread [main]") TRACE);
 	expect_kept(ENTRY("o.e.c.c.JoinHelper", "failed to join, failure=a.BException: b") TRACE);
 	expect_kept(SHARD("a") "Exception in thread \"main\" " TRACE);
