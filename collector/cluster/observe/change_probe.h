@@ -12,7 +12,16 @@
 
 struct change_probe;
 
-struct change_probe *change_probe_new(struct http *http, const struct driver *driver);
+/* The requests that probes have given up, but that the cluster may still apply. */
+typedef VEC(struct change_request *) change_requests;
+/* Waits a limited time for their responses, so that none is applied after the drill has cleaned
+ * up. Signals do not interrupt it. */
+void change_requests_await(change_requests *abandoned, struct loop *loop);
+void change_requests_done(change_requests *abandoned);
+
+/* abandoned must outlive the probe. */
+struct change_probe *change_probe_new(struct http *http, const struct driver *driver,
+				      change_requests *abandoned);
 /* Returns a second probe with the same timeout. */
 struct change_probe *change_probe_new_like(const struct change_probe *other);
 void change_probe_free(struct change_probe *probe); /* NULL is fine */
