@@ -22,9 +22,9 @@ static void a_line_that_sh_would_ignore_is_refused(void **state)
 	expect_lost_line("# it's a\n\n  a && b # || exit\nc\n", 3);
 	expect_lost_line("a &&\n  b\nc", 1);
 	expect_lost_line("! a \\\n  'exit ||' | b\nc", 1);
-	expect_lost_line("if a; then\n  b\nfi\n! c\nd", 4);
-	expect_lost_line("case $# in\n a) b;;\nesac\nf() { a; }\n[[ a ]] && c\nd", 5);
-	expect_lost_line("a <<-'E' 2>&1\n\tit's\n\tE\n! echo if\nc", 4);
+	expect_lost_line("if a; then\n  b\nfi\n! c\nz", 4);
+	expect_lost_line("case $# in\n a) b;;\nesac\nf() { a; }\n[[ a ]] && c\nz", 5);
+	expect_lost_line("a <<-'EOF' 2>&1\n\tit's\n\tEOF\n! echo if\nc", 4);
 }
 
 static void other_lines_are_accepted(void **state)
@@ -33,18 +33,18 @@ static void other_lines_are_accepted(void **state)
 		"a\n! b\n\n# c\n",
 		"a\nb &&\n  c",
 		"a\nb \\\n  && c",
-		"! a || exit 1\na && b || c\na && exit 1\nd",
+		"! a || exit 1\na && b || c\na && exit 1\nz",
 		"a && {\n  b\n  exit 1\n}\nc",
-		"! a |\n  b || c\nd",
+		"! a |\n  b || c\nz",
 		"a && b\ntest $? = 0",
-		"if a && b; then\n  ! c\nfi\nd",
-		"if\n  ! a &&\n  b\nthen c; fi\nd",
-		"while ! a && b; do c; done\nuntil a && b\ndo c; done\nd",
+		"if a && b; then\n  ! c\nfi\nz",
+		"if\n  ! a &&\n  b\nthen c; fi\nz",
+		"while ! a && b; do c; done\nuntil a && b\ndo c; done\nz",
 		"[[ a && b ]]\n(a && b)\nx=$(a && b) y=`a && b` z=$((1 && (2 << 1)))\nc",
 		"a 'b\n! c && d' \"e && $(f \"g && h\")\" \\&\\&\ni",
 		"a # b && c\ntest ! -e d\ne",
 		"a << E\n! b\nc && d\nE\ne",
-		"a 'b\n! c\nd",
+		"a 'b\n! c\nz",
 		"fi\n! a\nb",
 		NULL,
 	};
