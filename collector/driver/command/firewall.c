@@ -1,6 +1,4 @@
 #include "collector/driver/command/firewall.h"
-#include "collector/driver/command/check.h"
-#include "collector/driver/command/run.h"
 #include "lib/cli/log.h"
 #include "lib/clock.h"
 #include "lib/net/address.h"
