@@ -8,6 +8,16 @@
 /* Stands in the plan for a service that only the user can name. */
 #define UNKNOWN_UNIT "SERVICE"
 
+static void mention_other_platforms(struct proposal *p)
+{
+	const struct survey *found = p->found;
+
+	if (found->engine_failure == ENGINE_NOT_ASKED)
+		add_todo(p, "if the nodes are containers on this machine: %s", found->no_container);
+	if (found->no_api)
+		add_todo(p, "if the nodes are pods: %s", found->no_api);
+}
+
 /* Returns the likely name of each node's service, and tells the user who could not be asked. */
 static char *assume_unit(struct proposal *p)
 {
@@ -21,12 +31,8 @@ static char *assume_unit(struct proposal *p)
 		 p->owners.unknown.text);
 	if (p->owners.unknown.cause)
 		add_todo(p, "once ssh works for every host, remove the plan and run init again");
-	if (p->owners.hosting || (found->signs.services && !found->signs.root_group))
-		return unit;
-	if (found->engine_failure == ENGINE_NOT_ASKED)
-		add_todo(p, "if the nodes are containers on this machine: %s", found->no_container);
-	if (found->no_api)
-		add_todo(p, "if the nodes are pods: %s", found->no_api);
+	if (!p->owners.hosting && (!found->signs.services || found->signs.root_group))
+		mention_other_platforms(p);
 	return unit;
 }
 
