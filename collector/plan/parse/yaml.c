@@ -124,7 +124,8 @@ static int check_event(struct reader *r)
 	if (e->data.scalar.anchor)
 		return fail(r, "anchors (&name) are not allowed in a plan; write out the value");
 	if (e->data.scalar.tag)
-		return fail(r, "tags (!name) are not allowed in a plan; write only the value");
+		return fail(r, "tags (!name) are not allowed in a plan; write only the value, or "
+			       "put it in quotes if the '!' is a part of it");
 	if (e->type == YAML_SCALAR_EVENT &&
 	    strlen((const char *)e->data.scalar.value) != e->data.scalar.length)
 		return fail(r, "NUL characters are not allowed in a plan");
