@@ -415,7 +415,7 @@ static void an_end_between_rounds_is_inside(void **state)
 	kill(pid, SIGKILL);
 	assert_int_equal(waitid(P_PID, (id_t)pid, &info, WEXITED | WNOWAIT), 0);
 	assert_int_equal(loop_wait(*state, has_ended, &end, soon(30000), false), LOOP_DONE);
-	assert_true(end.earliest_us < before_us);
+	assert_true(end.earliest_us <= before_us); /* Both may be in one microsecond. */
 	assert_int_equal(waitid(P_PID, (id_t)pid, &info, WEXITED), 0);
 }
 
