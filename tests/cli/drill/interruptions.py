@@ -194,9 +194,14 @@ def broken_rules(drill, transcript):
     yield from re.findall(r" breaks: (.*)", transcript)
     if healed or verified:
         yield "heal and verify succeed"
-    if resumed != gate:
+    # A failed trial is not repeated, so nobody knows whether the failover that was cut off would have met the RTO.
+    is_undecided = "outcome no_rejoin" in transcript and story.at("phase heal") < story.at("elected n.")
+    if expected_gate(drill, story) == 0 and is_undecided:
+        if (resumed, gate) != (0, 6):
+            yield "a failover that was not timed leaves the drill undecided"
+    elif resumed != gate:
         yield "run and gate agree"
-    if expected_gate(drill, story) == 0 and gate != 0:
+    elif expected_gate(drill, story) == 0 and gate != 0:
         yield "no interruption fails a drill that would have passed"
     if expected_gate(drill, story) == 1 and gate != 1:
         yield "a failure that rejoin has seen stays"
