@@ -470,23 +470,25 @@ static void split_lines(struct str *log, struct selector *s)
 	}
 }
 
-static bool has_entries(const struct str *log)
+static bool has_entries(const struct selector *s)
 {
-	vec_auto log_events events = {};
-	struct log_counts counts;
+	struct log_head head;
 
-	events_parse(log->s, log->n, &events, &counts);
-	return counts.n_entries > 0;
+	vec_for (line, &s->lines)
+		if (events_parse_head((struct log_slice){*line, strlen(*line)}, &head).s)
+			return true;
+	return false;
 }
 
 void relevant_select(struct str *log)
 {
-	/* A node that fails before it can log only prints the exception. */
-	struct selector s = {.owner = OWNER_RELEVANT, .keeps_messages = !has_entries(log)};
+	struct selector s = {.owner = OWNER_RELEVANT};
 	bool is_cut_off = log->n && log->s[log->n - 1] != '\n';
 	size_t n_before_last = 0;
 
 	split_lines(log, &s);
+	/* A node that fails before it can log only prints the exception. */
+	s.keeps_messages = !has_entries(&s);
 	str_add(&s.selected, "");
 	for (size_t i = 0; i < s.lines.n; i++) {
 		const char *line = s.lines.v[i];
