@@ -106,7 +106,8 @@ were_none_removed_for_a_while() {
 }
 
 @test "a hook that is cut off leaves no file" {
-    rejoin run pods.yml --yes --db d.sqlite --set 'probe.checks.slow={command: "note check; sleep 60", timeout: 300ms}'
+    # The path is written by a builtin, because a busy machine may start no program before the timeout.
+    rejoin run pods.yml --yes --db d.sqlite --set 'probe.checks.slow={command: "echo $KUBECONFIG >> paths; sleep 60", timeout: 3s}'
     [ -s paths ]
     files_are_gone
 }
