@@ -191,11 +191,9 @@ static void add_labels(struct str *out, const struct rows_axis *axis, bool is_la
 		bool is_last = i + 1 == x->n_ticks;
 		double at = svg_place(x, x->ticks[i]);
 
-		html_add(out, "<text class=\"mid%s\" x=\"%.2f%%\" y=\"16\">",
-			 (is_last && axis->is_cut) || (axis->utc_us && i % 2)
-				 ? " wide"
-				 : label_class(axis, at, is_last_column),
-			 at);
+		html_add(out, "<text class=\"mid%s%s\" x=\"%.2f%%\" y=\"16\">",
+			 label_class(axis, at, is_last_column),
+			 (is_last && axis->is_cut) || (axis->utc_us && i % 2) ? " wide" : "", at);
 		add_label(out, axis, x->ticks[i]);
 		html_add(out, "%s</text>", is_last ? axis->unit : "");
 	}

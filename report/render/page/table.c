@@ -1,5 +1,6 @@
 /* Tables, and the charts that belong to them. */
 #include "report/render/page/impl.h"
+#include <string.h>
 
 static void begin_table(struct page *page, const char *classes, const char *caption)
 {
@@ -98,6 +99,15 @@ static size_t count_optional(const struct section_table *table, const struct sec
 	return n;
 }
 
+/* Lets a line break before the unit, so that a span's title does not widen its columns on a phone.
+ */
+static const char *with_loose_unit(const char *title)
+{
+	const char *space = strstr(title, "\u00a0[");
+
+	return space ? textf("%.*s %s", (int)(space - title), title, strchr(space, '[')) : title;
+}
+
 /* The optional columns of a span are its last. They get a cell of their own, which a phone hides.
  */
 static void add_span(struct page *page, const struct section_table *table, size_t column)
@@ -107,7 +117,7 @@ static void add_span(struct page *page, const struct section_table *table, size_
 
 	html_add(page->out, "<th scope=\"col\" colspan=\"%zu\" class=\"span\">%s</th>",
 		 section_span_length(table, column, IN_PAGE) - n_optional,
-		 section_with_unit(first->span->title, first));
+		 with_loose_unit(section_with_unit(first->span->title, first)));
 	if (n_optional)
 		html_add(page->out, "<td colspan=\"%zu\" class=\"span wide\"></td>", n_optional);
 }
