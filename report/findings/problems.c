@@ -56,10 +56,10 @@ static enum rank rank_of_outcome(const struct model_trial *trial)
 	return RANK_NO_FAILURE;
 }
 
-static const char *time_text(const struct model_value *value)
+const char *problems_time_text(const struct model_value *value)
 {
 	if (value->censored > 0)
-		return phrase_at_least(model_least_s(value));
+		return value->lo_us ? phrase_at_least(model_least_s(value)) : "an unknown time";
 	return phrase_range((double)value->lo_us / 1e6, (double)value->hi_us / 1e6);
 }
 
@@ -77,7 +77,7 @@ static void add_missed_objective(const struct model *model, const struct model_t
 		    textf("%s took %s, but the objective is %.10g s",
 			  counts.worst == study_later_outage(trial) ? "a later outage"
 								    : study_rto_subject(record),
-			  time_text(counts.worst), rto_s));
+			  problems_time_text(counts.worst), rto_s));
 }
 
 /* A requirement such as rejoin.p95<60s fails because of the trials that took longer than that. */
@@ -99,7 +99,7 @@ static void add_missed_requirement(const struct recording *recording,
 	if (value && !value->is_given_up && (double)value->lo_us / 1e6 > requirement->limit)
 		add_problem(problems, RANK_REQUIREMENT, model_least_s(value) - requirement->limit,
 			    textf("the %s was %s, and the plan requires %s",
-				  phrase_metric(requirement->metric), time_text(value),
+				  phrase_metric(requirement->metric), problems_time_text(value),
 				  requirement->text));
 }
 
@@ -174,7 +174,7 @@ static const char *cut_short_outages_text(const struct model *model)
 		return textf("%s, and no outage was recorded for %s, which does not rule one out.",
 			     trials, n == 1 ? "it" : "them");
 	return textf("%s, and %s outage lasted %s%s.", trials,
-		     n == 1 ? "its" : "their longest recorded", time_text(longest),
+		     n == 1 ? "its" : "their longest recorded", problems_time_text(longest),
 		     is_in_warmup ? " (in a warm-up)" : "");
 }
 

@@ -18,5 +18,7 @@ const struct model_trial *problems_worst_trial(const struct recording *recording
 /* Returns the sentences that follow a verdict if trials were cut short after their faults, or if a
  * finished rebuild does not count; otherwise NULL. */
 const char *problems_cut_short_text(const struct model *model);
+/* "0.45 s", "between 0.58 s and 5.64 s", "at least 60.4 s" */
+const char *problems_time_text(const struct model_value *value);
 
 #endif

@@ -72,21 +72,15 @@ enum time_part { MIDPOINT, LOWER_BOUND, UPPER_BOUND };
 
 /* A figure that depends on a timeout is given by its lower bound, because an alert would miss it
  * without a sample. That bound is infinite if a rebuild was given up. */
-static struct estimate_figure figure_of(const struct model *model, const struct group *group,
-					enum metric metric, enum stats_figure figure)
+static struct estimate_figure figure_of(const struct estimate *e, enum stats_figure figure)
 {
-	const struct estimate *e = &group->estimates[metric];
 	struct estimate_figure of = e->of[figure];
-	vec_auto group_trials trials = {0};
 
-	if (estimate_is_beyond(e, figure) || (figure == STATS_MAX && e->n_censored)) {
-		of = (struct estimate_figure){.hi = INFINITY};
-		group_collect(model, group, metric, &trials);
-		vec_for (trial, &trials)
-			of.value = of.lo = fmax(of.lo, trial->lo);
-	} else if (estimate_is_lower_bound(e, figure)) {
+	if (estimate_is_beyond(e, figure) || (figure == STATS_MAX && e->n_censored))
+		of = (struct estimate_figure){
+			.value = e->last_lo_s, .lo = e->last_lo_s, .hi = INFINITY};
+	else if (estimate_is_lower_bound(e, figure))
 		of.hi = INFINITY;
-	}
 	return of;
 }
 
@@ -106,8 +100,7 @@ static void add_figures(struct str *out, const struct recording *r, enum metric 
 	vec_for (group, &r->grouping.groups)
 		for (size_t i = 0; i < sizeof figures / sizeof *figures; i++) {
 			const struct estimate *e = &group->estimates[metric];
-			struct estimate_figure of =
-				figure_of(&r->model, group, metric, figures[i].figure);
+			struct estimate_figure of = figure_of(e, figures[i].figure);
 			const double parts[] = {[MIDPOINT] = of.value,
 						[LOWER_BOUND] = of.lo,
 						[UPPER_BOUND] = of.hi};

@@ -53,7 +53,7 @@ refuses() {
     cluster_has '"cluster.routing.allocation.awareness.force.zone.values": "a,b"'
     refuses 'zone.values is a,b, but the recording has no value' drill a.sqlite --resume --set trials=3
     drill unset.sqlite
-    rejoin compare a.sqlite unset.sqlite | grep 'zone.values.*not set.*a,b'
+    rejoin compare a.sqlite unset.sqlite --format md | grep 'zone.values.*not set.*a,b'
     rejoin merge unset-pooled.sqlite a.sqlite unset.sqlite
     refuses zone.values rejoin summary unset-pooled.sqlite --pool
 
@@ -61,8 +61,8 @@ refuses() {
     drill b.sqlite
     [ "$(value b.sqlite $DELAY)" = '0ms, 1m|index' ]
     rejoin compare a.sqlite b.sqlite --format md | tee compared
-    grep "delayed.*| 1m *| 0ms, 1m" compared
-    grep "max.*bytes.*| 40mb *| 200mb" compared
+    grep "delayed.*: 1m versus 0ms, 1m" compared
+    grep "max.*bytes.*: 40mb versus 200mb" compared
     [ "$(grep -c 'not recorded' compared)" -eq 0 ]
     rejoin merge both.sqlite a.sqlite b.sqlite
     refuses "$THROTTLE (200mb; 40mb)" rejoin summary both.sqlite --pool

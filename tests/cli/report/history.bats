@@ -144,7 +144,8 @@ year() {
     [ "$status" -eq 2 ]
     # before and after a date
     rejoin compare year.sqlite --since 2026-01-04 > "$tmp/out"
-    grep -E '^stable master +A +B +3 +2 ' "$tmp/out"
+    grep -E '^  \* A is year.sqlite, before 2026-01-04: 3 drills$' "$tmp/out"
+    grep -E '^  \* B is year.sqlite, since 2026-01-04: 2 drills$' "$tmp/out"
 }
 
 @test "over time: since when it takes longer is only said if the drills show it" {

@@ -77,7 +77,7 @@ gate() {
 
     given one 'alerted(1, 12); db.execute("UPDATE trial SET outcome = ?", ("disturbed",))'
     says "None of the trials that monitored alerts could be measured"
-    gate 1 'first_alert.max<60s' '| undecided | unknown in 1 trial |'
+    gate 1 'first_alert.max<60s' '| undecided | first\_alert.max\<60s | unknown in 1 trial |'
 }
 
 @test "a trial that could not tell keeps the others from passing the gate" {

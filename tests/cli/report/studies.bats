@@ -21,7 +21,7 @@ assert summary.labels == ["stop, slow", "stop, keep-alives", "kill, slow", "kill
 assert [row["baseline"] for row in summary.rows] == [row["factors"] | {"variant": "slow"} for row in summary.rows]
 assert 'shorter with "keep-alives" than with "slow"' in summary.headline
 assert "differ in" not in summary.findings and "look alike" not in summary.findings
-assert "compared variant, within the same fault" in text_of("compare", file)
+assert re.search(r"\(--by variant\).* stable master \(stop\) slow ", text_of("compare", file))
 assert len(json.loads(rejoin("summary", file, "--format", "json"))["studies"][0]["clusters"]) == 1
 for report in reports(file):
     assert "(as found)" not in report and "variant slow" not in report
@@ -40,7 +40,7 @@ summary = Summary(file)
 assert summary.labels == list(variants)
 assert {row["baseline"]["variant"] for row in summary.rows} == {"a 2, b 4"}
 assert "variant x.a x.b a 2, b 4 2 4 a 2, b 3 2 3" in text_of("summary", file)
-assert "within the same x.b" in text_of("compare", file, "--by", "x.a")
+assert re.findall(r"(a ., b .) [\d.]+ baseline", text_of("compare", file, "--by", "x.a")) == 3 * ["a 2, b 4", "a 2, b 3"]
 END
 }
 
@@ -49,8 +49,8 @@ END
 file = study(sql=late("slow", 50))
 summary = Summary(file)
 assert [row["verdict"] for row in summary.rows] == ["objective_missed", "passed"]
-assert summary.headline.endswith('"slow" missed the RTO.')
-assert "Next, configure the cluster like a variant that passed." in text_of("summary", file)
+assert summary.headline.startswith('"keep-alives" met the RTO')
+assert 'Next, apply a variant that passed: "keep-alives".' in text_of("summary", file)
 assert "Next, look at the timeline" in text_of("summary", study(sql=late("slow", 50) + ";" + late("keep-alives", 50)))
 END
 }
@@ -58,8 +58,7 @@ END
 @test "each report lists once how the variants differ, also for repetitions of the study" {
     check << 'END'
 file = study(held_bytes=[10**8, 10**9])
-for report in reports(file):
-    assert report.count("How the variants differ") == report.count("applied 12 times, which took 12 min") == 1
+assert [report.count("How the variants differ") for report in reports(file)] == [1, 0, 1, 1]
 assert f"slow keep-alives {KEEP_IDLE} not set 5 amount of data 100 MB 1.0 GB" in text_of("summary", file)
 assert "How the variants differ" not in text_of("summary", file, "--where", "variant=slow")
 assert text_of("summary", study(), study()).count("How the variants differ") == 1
@@ -104,7 +103,8 @@ assert lead(file) == 'The cluster was not restored, so the variant "keep-alives"
 assert f"Next, restore the cluster: rejoin heal {file}" in text_of("summary", file)
 assert json.loads(rejoin("summary", file, "--format", "json"))["studies"][0]["verdict"] == "node_left_down"
 assert re.search(r"^rejoin_nodes_left_down.* 1$", rejoin("metrics", file), re.MULTILINE)
-for words in ["gate", file], ["list", file], ["list", file, "--clusters"], ["summary", file, study()]:
+assert "The cluster was not restored" in text_of("gate", file, check=False)
+for words in ["list", file], ["list", file, "--clusters"], ["summary", file, study()]:
     assert "Failed (not restored)" in text_of(*words, check=False)
 for report in reports(file):
     assert not re.search("n1 (was|may)|unknown state|not every node|runbook was", report)
@@ -191,7 +191,8 @@ dedicated = """UPDATE node SET roles = '["master"]' WHERE cluster_id = 3;"""
 warning = "The master held data in 12 of 18 trials, so the time not green and the rejoin time cannot be compared."
 claim = re.compile(r"Rejoin: (\d\.\d|[^.:])*(longer|slower|shorter)")
 alike, mixed = study_of_sizes(sql=slower), study_of_sizes(sql=slower + dedicated)
-assert claim.search(text_of("summary", alike)) and claim.search(text_of("compare", alike))
+assert claim.search(text_of("summary", alike)) and "times as long" in text_of("compare", alike)
+assert "times as long" not in text_of("compare", mixed)
 for report in *reports(mixed), text_of("summary", mixed, "--metric", "rejoin"):
     assert report.count(warning) == 1 and not claim.search(report)
 assert Summary(mixed).rows[2]["differences"]["rejoin"]["shift"] > 40

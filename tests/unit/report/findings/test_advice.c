@@ -218,8 +218,8 @@ static void a_setting_is_judged_by_the_time_that_was_asked_for(void **state)
 						{.size = 3, .failover_s = 2, .factors = FAST},
 						{.size = 5, .failover_s = 1, .factors = SLOW},
 						{.size = 5, .failover_s = 4, .factors = FAST})),
-			    "The failover time is 3.00 s shorter with throttle 40mb than with "
-			    "200mb (5 master-eligible).");
+			    "The failover time is 3.00 s longer with throttle 200mb than with 40mb "
+			    "(5 master-eligible).");
 }
 
 static void add_own_drill(struct recording *recording, const char *name, int64_t documents,
