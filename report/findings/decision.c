@@ -39,7 +39,9 @@ static bool changes_detection(const struct model *model, const struct model_arm 
 	json_object_foreach (arm->factors, setting, value)
 		if (is_of_detection(setting) && !json_is_null(value))
 			return true;
-	json_object_foreach (seen ? all->changed : NULL, setting, value)
+	if (!seen)
+		return false;
+	json_object_foreach (all->changed, setting, value)
 		if (is_of_detection(setting) && variants_value(seen->settings, setting) &&
 		    variants_differ_in(all, setting))
 			return true;

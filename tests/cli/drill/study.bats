@@ -21,6 +21,26 @@ load study_common.bash
     rejoin verify s.sqlite
 }
 
+@test "the result of run ends in a decision, with and without a cure" {
+    # Without the tuning, the nodes have no master for 7 s after a stop.
+    cat > stop.sh << 'END'
+if ! grep -q tuned sim/info; then
+    touch sim/masterless
+    (sleep 7 && rm sim/masterless) > /dev/null 2>&1 &
+fi
+rm "sim/up-$1"
+END
+    hook_plan '.study.rto = "4s" | .cluster.command.stop = ["sh", "stop.sh", "{node}"]'
+    study
+    [ "$status" -eq 1 ]
+    [[ $output == *'"tuned" met the RTO of 4 s with '*' to spare. "plain" missed it by up to '* ]]
+    [ "${lines[-2]}" = "The study's verdict is Failed (objective) only because of \"plain\". The cluster was restored." ]
+
+    db=none.sqlite study --set 'study.require=[rejoin.max<1ms]'
+    [ "$status" -eq 1 ]
+    [ "${lines[-2]}" = 'Failed: no variant has passed. The cluster was restored.' ]
+}
+
 @test "init writes a study that is long enough for a significance test" {
     local hook=(--set 'factors.variant=[a, b]' --set hooks.apply=true)
     written() {
