@@ -98,8 +98,8 @@ all_refuse() {
 
 @test "gate refuses changed figures, and the summary warns first" {
     cp "$released/1.2.0.sqlite" d.sqlite
-    rejoin gate d.sqlite --require 'lasting.max<5s' > said
-    catalog 100 < said | grep -F '{seal_matches}'
+    rejoin gate d.sqlite --require 'lasting.max<5s' --format json > said
+    grep -F 'The plan, trials and sign-offs match the seal.' said
     sqlite3 d.sqlite 'UPDATE metric SET lo_us = lo_us / 4, hi_us = hi_us / 4'
     says 3 "$TRIAL_CHANGED" gate d.sqlite --require 'lasting.max<5s'
     run rejoin summary d.sqlite
