@@ -37,12 +37,21 @@ static bool may_miss_rto(void)
 	return has_time_beyond_rto("metric IN ('usable', 'lasting', 'later_outage')");
 }
 
+/* A study ends in a decision only if nothing but its objectives has failed. */
+static bool has_decision(void)
+{
+	return strstr(sim->output, "Failed: no variant has passed") ||
+	       strstr(sim->output, "verdict is Failed (objective)");
+}
+
 /* Other failures come before the objective, and trials that could not be carried out follow it. */
 static bool has_missed_only_objective(void)
 {
 	const char *verdict = strstr(sim->output, "Failed: the objective");
 	const char *inconclusive = verdict ? strstr(verdict, "could not") : NULL;
 
+	if (has_decision())
+		return true;
 	return verdict && (!inconclusive || inconclusive > verdict + strcspn(verdict, "."));
 }
 
@@ -68,7 +77,7 @@ int objective_check_run(int exit_code)
 
 int objective_expected_of_gate(void)
 {
-	if (strstr(sim->output, "Failed:"))
+	if (strstr(sim->output, "Failed:") || has_decision())
 		return EXIT_BAD_RESULT;
 	if (strstr(sim->output, "Passed:"))
 		return 0;

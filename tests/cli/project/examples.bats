@@ -103,8 +103,8 @@ job_reports() {
     # The runner signals only the process of a step.
     grep -q 'run: exec rejoin run ' "$examples/github.yml"
     # the summary of the job begins with the gate's table
-    [[ $(head -n 1 drill.md) == "| requirement | set-up |"* ]]
-    grep -E '^\| rejoin.max.* \| fail' drill.md
+    [[ $(head -n 1 drill.md) == "| verdict | requirement |"* ]]
+    grep -E '^\| fail \| rejoin.max' drill.md
 }
 
 @test "set-delay changes the indices of data streams, but no system index" {
