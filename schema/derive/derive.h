@@ -96,6 +96,9 @@ void watch_times_read(const struct trial_rows *rows, struct derived *to);
  * caller frees both with vec_done. */
 void watch_gaps_find(const struct trial_rows *rows, master_gaps *ret_gaps,
 		     master_gaps *ret_absences);
+/* Returns for how long no node responded, in periods of WATCH_SILENCE_US or more. A period is left
+ * out if only restarted nodes respond after it, because the cluster was then really down. */
+int64_t watch_gaps_unseen_us(const struct trial_rows *rows);
 
 /* ---- log_times.c ----------------------------------------------------------------------------- */
 

@@ -33,9 +33,9 @@ static void note_failed_poll(struct speaker *s, int node, int64_t done_us, namin
 		add_silence(s, node, s->silent, changes);
 }
 
-static bool has_restarted(const struct speaker *s, const struct snapshot *view, const char *name)
+static bool has_restarted(const struct snapshot *old, const struct snapshot *view, const char *name)
 {
-	const char *old_id = snapshot_process(s->view, name), *id = snapshot_process(view, name);
+	const char *old_id = snapshot_process(old, name), *id = snapshot_process(view, name);
 
 	return old_id && id && strcmp(old_id, id) != 0;
 }
@@ -57,7 +57,7 @@ static void note_view(const struct trial_rows *rows, struct speaker *s,
 	bool is_change = true;
 
 	/* A node that has restarted was away, however short its silence was. */
-	if (s->presence != AWAY && has_restarted(s, view, rows->names[sample->node]))
+	if (s->presence != AWAY && has_restarted(s->view, view, rows->names[sample->node]))
 		add_silence(s, sample->node, s->presence == FAILING ? s->silent : at, changes);
 
 	if (s->presence == NOT_HEARD_YET)
@@ -99,4 +99,36 @@ void watch_gaps_find(const struct trial_rows *rows, master_gaps *ret_gaps,
 			end_us = track_min(end_us, nodes[i].last_sent_us);
 	gaps_find(&changes, end_us, ret_gaps);
 	gaps_find_absences(&changes, end_us, ret_absences);
+}
+
+int64_t watch_gaps_unseen_us(const struct trial_rows *rows)
+{
+	const struct sample_row *last_response[TRACK_MAX_NODES] = {}, *latest = nullptr;
+	bool responds[TRACK_MAX_NODES] = {};
+	size_t n_responding = 0;
+	/* The last period without a response, unless it is in the sum already. */
+	int64_t from_us = 0, length_us = 0, sum_us = 0;
+
+	vec_for (sample, &rows->samples) {
+		int node = sample->node;
+		const struct sample_row *before = last_response[node];
+
+		if (latest && !n_responding &&
+		    sample->done_us - latest->done_us >= WATCH_SILENCE_US) {
+			from_us = latest->done_us;
+			length_us = sample->done_us - (latest->done_us - latest->took_us);
+		}
+		n_responding -= responds[node];
+		responds[node] = sample->view != nullptr;
+		n_responding += responds[node];
+		if (!sample->view)
+			continue;
+		if (before && before->done_us <= from_us &&
+		    !has_restarted(before->view, sample->view, rows->names[node])) {
+			sum_us += length_us;
+			length_us = 0;
+		}
+		last_response[node] = latest = sample;
+	}
+	return latest && latest->done_us == from_us ? sum_us + length_us : sum_us;
 }

@@ -85,6 +85,18 @@ static void measure_each_gap(const struct trial_rows *rows, struct interval firs
 	vec_done(&window.absences);
 }
 
+/* While no node responds, the cluster may be well and only rejoin may be cut off. So that time
+ * counts in no lower bound. */
+static void widen_for_lost_contact(const struct trial_rows *rows, metric_values *values)
+{
+	int64_t unseen_us = watch_gaps_unseen_us(rows);
+	struct metric_value *value;
+
+	vec_each (value, values)
+		if (value->lo_us > 0)
+			value->lo_us = track_max(0, value->lo_us - unseen_us);
+}
+
 void watch_times_read(const struct trial_rows *rows, struct derived *to)
 {
 	struct watch_verdict verdict;
@@ -108,4 +120,6 @@ void watch_times_read(const struct trial_rows *rows, struct derived *to)
 	track_metrics(to->track, &to->metrics);
 	if (rows->version >= SINCE_WATCH_GAPS)
 		measure_each_gap(rows, verdict.first_sign, &to->metrics);
+	if (rows->version >= SINCE_LOST_CONTACT)
+		widen_for_lost_contact(rows, &to->metrics);
 }

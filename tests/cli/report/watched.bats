@@ -85,7 +85,26 @@ speaks_of_no_trial() {
     [[ $summary == *'rejoin lost contact with all nodes, n1 stayed master'* ]]
 
     watch '--for 12s' "after 4 watch event 'network down' 60"
-    [[ $summary == *'the master is not known'* && $summary != *'without a master'* ]]
+    [[ $summary == *'lost contact with all nodes, so the master is not known'* && $summary != *'without a master'* ]]
+}
+
+@test "the time in which no node responds is no known outage, unless the nodes have restarted" {
+    watch '--for 40s' "after 4 watch event 'network down' 60"
+    [ "$headline" = 'The cluster was still unhealthy at the end (n1 does not respond)' ]
+    run -1 rejoin gate w.sqlite --require 'lasting.max<5s' --require 'reelection.max<5s' --format json
+    [ "$(jq -r '.results[] | select(.require | endswith("<5s")) | .verdict' <<< "$output" | xargs)" = 'undecided undecided' ]
+
+    # An election takes place unseen.
+    watch '--for 50s' "after 4 watch event 'network down' 30" 'after 10 watch node n1 kill' 'after 12 watch node n1 start'
+    run -6 rejoin gate w.sqlite --require 'lasting.max<5s'
+
+    # The quorum was seen to be lost for 10 s.
+    watch '--for 60s' 'after 2 watch node n1 kill' 'after 2 watch node n2 kill' "after 12 watch event 'network down' 60"
+    rejoin gate w.sqlite --require 'lasting.max<5s' | grep '^fail *lasting'
+    rejoin gate w.sqlite --require 'lasting.max<15s' | grep '^undecided *lasting'
+
+    watch '--for 50s' 'after 2 watch node '{n1,n2,n3}' kill' 'after 30 watch node '{n1,n2,n3}' start'
+    run -1 rejoin gate w.sqlite --require 'lasting.max<25s'
 }
 
 @test "a cluster that is red throughout blames no node" {
@@ -111,6 +130,12 @@ speaks_of_no_trial() {
         'after 25 watch node n2 kill' 'after 28 watch node n1 start' 'after 28 watch node n2 start'
     [[ $headline == 'No stable master for '*' in total' ]]
     [[ $summary == *'recovered from both events'* && $summary != *round* && $summary != *'changed again'* ]]
+}
+
+@test "the dots of a watch are events" {
+    watch '--for 40s' 'after 2 watch node n1 kill' 'after 5 watch node n1 start' 'after 20 watch node n2 kill' 'after 25 watch node n2 start'
+    grep 'One dot for each event' page.html
+    run ! grep '<title>trial' page.html
 }
 
 @test "an election of unknown length in logs has not timed out" {
