@@ -215,16 +215,14 @@ static bool are_objectives_only_trouble(const struct finding_writer *w)
 	return w->to->verdicts.worst == VERDICT_OBJECTIVE_MISSED;
 }
 
-struct decision decision_make(const struct finding_writer *w)
+static struct decision decide(const struct finding_writer *w, const variant_list *variants)
 {
-	variant_list variants = list_variants(w);
-
-	if (variants.n < 2 || !are_objectives_only_trouble(w))
+	if (variants->n < 2 || !are_objectives_only_trouble(w))
 		return (struct decision){0};
 
 	const struct model_study *study = w->model->studies.v;
-	struct decision decision = {.headline = headline_of(&variants, study->record.rto_us),
-				    .cures = names_of(&variants, has_passed)};
+	struct decision decision = {.headline = headline_of(variants, study->record.rto_us),
+				    .cures = names_of(variants, has_passed)};
 	const char *restoration = model_varies_one_cluster(study)
 					  ? textf(" %s", study_result_restoration(study))
 					  : "";
@@ -233,19 +231,20 @@ struct decision decision_make(const struct finding_writer *w)
 		return (struct decision){0};
 	decision.verdict = decision.cures ? textf("The study's verdict is %s only because of %s.%s",
 						  verdict_rows[VERDICT_OBJECTIVE_MISSED].words,
-						  names_of(&variants, has_failed), restoration)
+						  names_of(variants, has_failed), restoration)
 					  : textf("No variant has passed.%s", restoration);
 	return decision;
 }
 
-void decision_add_risk(struct finding_writer *w)
+struct decision decision_make(const struct finding_writer *w)
 {
 	variant_list variants = list_variants(w);
-	const char *names = names_of(&variants, may_cause_elections);
+	struct decision decision = decide(w, &variants);
+	const char *risky = names_of(&variants, may_cause_elections);
 
-	if (names)
-		add_fact(w, FINDING_PROBE,
-			 "With the failure detection of %s, brief interruptions can cause "
-			 "elections.",
-			 names);
+	if (risky)
+		decision.risk = textf("With the failure detection of %s, brief interruptions can "
+				      "cause elections.",
+				      risky);
+	return decision;
 }

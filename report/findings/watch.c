@@ -29,14 +29,15 @@ const char *watch_recovered_sentence(const struct model *model, const struct out
 	if (model_is_logged(model))
 		return logged_sentence(model, o->n);
 
-	struct watch_counts counts = watch_count(model, WATCH_ALL);
+	struct watch_counts counts = watch_count(model, MODEL_ALL_STUDIES);
 	size_t n_events = counts.n_events;
 
 	vec_for (trial, &model->trials)
 		n_events += !model_is_window(model, trial); /* an election from logs */
 	/* A requirement such as failed<=1 has allowed for that. */
 	if (counts.last_unhealthy)
-		return textf("%s.", phrase_upper_first(watch_unhealthy_reason(model, WATCH_ALL)));
+		return textf("%s.",
+			     phrase_upper_first(watch_unhealthy_reason(model, MODEL_ALL_STUDIES)));
 	if (!n_events && counts.was_unhealthy)
 		return "The cluster was not healthy for a while, and recovered.";
 	/* Before 2.1.0, red health began no event, so nothing more is known of a quiet window. */
@@ -48,13 +49,13 @@ const char *watch_recovered_sentence(const struct model *model, const struct out
 
 void watch_add_findings(struct finding_writer *w)
 {
-	writer_add_count(w, FINDING_RESULT, FINDING_CAUTION, watch_count(w->model, WATCH_ALL).n_red,
-			 "health turned red");
+	writer_add_count(w, FINDING_RESULT, FINDING_CAUTION,
+			 watch_count(w->model, MODEL_ALL_STUDIES).n_red, "health turned red");
 	/* rejoin logs keeps its warnings in the remarks. */
 	for (size_t i = 0; i < w->model->studies.n; i++) {
 		const char *remarks = w->model->studies.v[i].record.texts[STUDY_REMARKS];
 
-		if (remarks && model_study_has_fault(w->model, i, FAULT_LOGGED))
+		if (remarks && model_has_fault(w->model, i, FAULT_LOGGED))
 			add_caution(w, FINDING_RESULT, "%s%s", writer_study_prefix(w, i), remarks);
 	}
 }

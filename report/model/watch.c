@@ -95,7 +95,7 @@ struct watch_counts watch_count(const struct model *model, size_t study)
 
 	vec_for (trial, &model->trials) {
 		if (!model_is_window(model, trial) || !outcome_counts(trial->outcome) ||
-		    (study != WATCH_ALL && trial->study != study))
+		    (study != MODEL_ALL_STUDIES && trial->study != study))
 			continue;
 		if (!continues_event(model, trial))
 			is_counted = false;
@@ -111,7 +111,7 @@ struct watch_counts watch_count(const struct model *model, size_t study)
 			counts.ends_unhealthy = counts.last_unhealthy == trial;
 	}
 	for (size_t i = 0; i < model->studies.n; i++)
-		if (study == WATCH_ALL || study == i)
+		if (study == MODEL_ALL_STUDIES || study == i)
 			note_unhealthy_starts(&model->studies.v[i], &counts);
 	return counts;
 }

@@ -22,8 +22,7 @@ struct watch_counts {
 	/* The last window that ended while the cluster was unhealthy; NULL: there is none. */
 	const struct model_trial *last_unhealthy;
 };
-/* study is an index into model.studies, or WATCH_ALL. */
-constexpr size_t WATCH_ALL = SIZE_MAX;
+/* study is an index into model.studies, or MODEL_ALL_STUDIES. */
 struct watch_counts watch_count(const struct model *model, size_t study);
 
 /* "the cluster was still unhealthy at the end (n2 does not respond)". NULL: it has always recovered

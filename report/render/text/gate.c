@@ -72,12 +72,11 @@ static const char *measured_words(const struct model *model, const struct gate_r
 }
 
 /* Such a result counts the windows of a watch that ended while the cluster was unhealthy. */
-static bool is_on_unhealthy_watch(const struct model *model, const struct gate_result *result)
+static bool counts_unhealthy_windows(const struct model *model, const struct gate_result *result)
 {
 	const struct requirement *r = result->requirement;
 
-	if (!model_is_watch(model) || model->studies.n > 1 ||
-	    !watch_unhealthy_reason(model, WATCH_ALL))
+	if (!model_is_watch(model) || model->studies.n > 1)
 		return false;
 	if (result->group == GATE_NO_GROUP)
 		return str_same(r->text, VERDICT_RECOVERED_CHECK);
@@ -87,9 +86,12 @@ static bool is_on_unhealthy_watch(const struct model *model, const struct gate_r
 static const char *result_words(const struct model *model, const struct gate_result *result)
 {
 	const char *measured = measured_words(model, result);
+	const char *unhealthy = counts_unhealthy_windows(model, result)
+					? watch_unhealthy_reason(model, MODEL_ALL_STUDIES)
+					: NULL;
 
-	if (is_on_unhealthy_watch(model, result))
-		return watch_unhealthy_reason(model, WATCH_ALL);
+	if (unhealthy)
+		return unhealthy;
 	if (!measured)
 		return result->reason;
 	if (!*result->reason || str_same(result->reason, GATE_BEYOND_LIMIT))
