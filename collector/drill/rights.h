@@ -1,7 +1,7 @@
 /* rights: what the credentials of a drill must be allowed to do, in the words of each product.
  *
  * Elasticsearch with security reports what credentials may do. OpenSearch does not, so its lines
- * only name what is needed. docs/drill.md has roles that grant all of it. The cluster's hosts
+ * only name what is needed. docs/credentials.md has roles that grant all of it. The cluster's hosts
  * must have been identified, and s->http must have its credentials. */
 #ifndef REJOIN_COLLECTOR_DRILL_RIGHTS_H
 #define REJOIN_COLLECTOR_DRILL_RIGHTS_H

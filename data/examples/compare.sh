@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # Drills each variant of a cluster once per round, in random order, and writes a workbook that compares the variants.
-# It ends with the baseline applied. Use it only for variants that a study cannot apply; see docs/study.md.
+# It ends with the baseline applied. Use it only for variants that a study cannot apply; see docs/more-studies.md.
 set -euo pipefail
 
 usage='usage: compare.sh [--metric METRIC] [--rounds N] [--yes] VARIANT...

@@ -1,6 +1,6 @@
 #!/usr/bin/env bats
 # OpenSearch with its security plugin and the demo configuration, as its packages and images come, and a user who has the
-# roles of docs/drill.md.
+# roles of docs/credentials.md.
 # shellcheck disable=SC2154 # what bats' run sets
 load common
 load services
@@ -27,7 +27,7 @@ as_admin() {
 add_user() {
     local api=/_plugins/_security/api role
     for role in rejoin rejoin_more; do
-        as_admin PUT "$api/roles/$role" "$(sed -n "\\|^PUT $api/roles/$role\$|,/^\`/{ /^[{ ]/p }" "$E2E/../../docs/drill.md")"
+        as_admin PUT "$api/roles/$role" "$(sed -n "\\|^PUT $api/roles/$role\$|,/^\`/{ /^[{ ]/p }" "$E2E/../../docs/credentials.md")"
     done
     as_admin PUT "$api/internalusers/drill" \
         "{\"password\": \"$SERVICE_PASSWORD\", \"opendistro_security_roles\": [\"rejoin\", \"rejoin_more\"]}"

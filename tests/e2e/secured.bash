@@ -1,4 +1,4 @@
-# A secured node of Elasticsearch: TLS, and a user who has the roles that docs/drill.md gives to paste. SERVICE_TLS is the folder of
+# A secured node of Elasticsearch: TLS, and a user who has the roles that docs/credentials.md gives to paste. SERVICE_TLS is the folder of
 # ca.pem, node.pem and node.key; SERVICE_USER and SERVICE_PASSWORD are the user's. With the same password, the user
 # narrow has only the first of these roles, reader has only the privilege monitor, and owner may do anything.
 # If the folder has transport.pem and transport.key, the nodes use these among themselves.
@@ -64,7 +64,7 @@ secure() {
     python3 -c 'import json, re, sys
 roles = re.findall(r"_security/role/(\w+)\n(.*?)\n```", open(sys.argv[1], encoding="utf-8").read(), re.S)
 for name, role in [*roles, ("reader", """{"cluster": ["monitor"]}""")]:
-    print(f"{name}:", json.dumps(json.loads(role)))' "$(dirname "${BASH_SOURCE[0]}")/../../docs/drill.md" > "$config/roles.yml"
+    print(f"{name}:", json.dumps(json.loads(role)))' "$(dirname "${BASH_SOURCE[0]}")/../../docs/credentials.md" > "$config/roles.yml"
     if [[ ! -e $users/users ]]; then
         env -i PATH="$PATH" HOME="$users" ES_PATH_CONF="$config" ES_JAVA_HOME="$4" \
             "$3/bin/elasticsearch-users" useradd "$SERVICE_USER" -p "$SERVICE_PASSWORD" -r rejoin

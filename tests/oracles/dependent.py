@@ -57,7 +57,7 @@ def check_turns(pair, x, x_rounds, y, y_rounds):
 
 
 def step_down(comparisons, alpha):
-    """Holm's method, as report/README.md has it, on all comparisons of one metric from `compare --format json`.
+    """Holm's method, as docs/metrics.md has it, on all comparisons of one metric from `compare --format json`.
     Returns (pair, whether it shows a difference, its level) for each pair that has a p."""
     tests = []  # the p of all its pairs together, and those pairs
     for c in comparisons:

@@ -5,7 +5,7 @@
 #include <stdlib.h>
 #include <sys/param.h>
 
-/* docs/rebuild.md promises these times. */
+/* docs/troubleshooting.md promises these times. */
 #define STUCK_US (90 * US_PER_S)
 #define RED_US (5 * US_PER_S)
 #define LOOK_US (10 * US_PER_S)

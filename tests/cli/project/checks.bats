@@ -11,7 +11,7 @@ setup() {
     cp "$root"/tests/{run,run-test,checks.mk} tests
     echo '%: ; @:' > Makefile
     for program in tests/undeclared build/{rejoin,fake-node,simulate}; do script "$program" true; done
-    echo word > docs/drill.md
+    echo word > docs/credentials.md
     bats_file e2e/run true
     bats_file cli/project/docs true
     bats_file cli/project/other true
@@ -47,12 +47,12 @@ repeats() {
 @test "only --changed leaves tests out, and only those that have passed with the same inputs" {
     local all=(plain/cli/project/{docs,other}.bats real/e2e/run.bats simulator/1-200)
     repeats 0 "${all[@]}"
-    touch docs/drill.md build/rejoin
+    touch docs/credentials.md build/rejoin
     repeats 4
     run -0 tests/run check
     [ "${lines[-1]}" = "6 passed, 0 failed, 0 skipped" ]
 
-    echo other > docs/drill.md
+    echo other > docs/credentials.md
     repeats 3 plain/cli/project/docs.bats
     echo helper > tests/helper
     repeats 0 "${all[@]}"

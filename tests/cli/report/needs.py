@@ -51,7 +51,7 @@ for figure, needs in in_tables.items():
     if in_csv[figure] != needs:
         assert stated(data, figure) == in_csv[figure], (figure, in_csv[figure], data)
 
-page = rows(read("docs/reports.md"), "## How many trials do I need?")
+page = rows(read("docs/report-details.md"), "## Trials needed for each figure")
 said = {figure: row for row in page for figure in re.split(", ", row[0])}
 said["mean"], said["sd"] = [said["mean"], said["standard deviation"]]
 for figure, needs in in_tables.items():

@@ -48,7 +48,7 @@ print(*(copy["index"]["size"]["recovered_in_bytes"] for copy in json.load(sys.st
     send DELETE /kept,lost < /dev/null
 }
 
-@test "the study of amounts in docs/study.md replaces only its own index, and deletes it at the end" {
+@test "the study of amounts in docs/more-studies.md replaces only its own index, and deletes it at the end" {
     local root=$BATS_TEST_DIRNAME/../../.. address="s/localhost:9200/127.0.0.1:$((FIRST_PORT + 1))/"
     sed "$address" "$root/data/examples/fill-index" > fill-index
     chmod +x fill-index
@@ -60,7 +60,7 @@ print(*(copy["index"]["size"]["recovered_in_bytes"] for copy in json.load(sys.st
     run ./fill-index 2
     [ "$status" -eq 2 ]
 
-    sed -n '/^rejoin init .*amounts.yml/,/^rejoin run/p' "$root/docs/study.md" |
+    sed -n '/^rejoin init .*amounts.yml/,/^rejoin run/p' "$root/docs/more-studies.md" |
         sed "$address; s/1000mb/3mb/; s/100mb/1mb/; s/^rejoin run.*/& --yes --set trials=1/" | bash -e
     [ "$(sql amounts.sqlite 'SELECT cluster, documents FROM v_amount JOIN v_trial USING (trial_id) ORDER BY 1' | xargs)" = \
         '1mb|101 3mb|301' ]

@@ -1,12 +1,12 @@
 #!/usr/bin/env bats
-# The allocation runbook, exactly as docs/drill.md prints it, on a real cluster.
+# The allocation runbook, exactly as docs/restarts.md prints it, on a real cluster.
 load ../shared
 
 # send METHOD PATH: with the body on standard input
 send() { curl -fsS -m 120 -X "$1" -H 'Content-Type: application/json' --data-binary @- "http://127.0.0.1:$((FIRST_PORT + 1))$2"; }
 
 # printed FIRST_LINE: the rest of that code block
-printed() { sed -n "/^$1/,\$p" "$BATS_TEST_DIRNAME/../../../docs/drill.md" | sed '/^```/,$d'; }
+printed() { sed -n "/^$1/,\$p" "$BATS_TEST_DIRNAME/../../../docs/restarts.md" | sed '/^```/,$d'; }
 
 @test "the replicas wait for after_rejoin, and the cluster ends green with allocation enabled" {
     local hosts="127.0.0.1:$((FIRST_PORT + 1)) 127.0.0.1:$((FIRST_PORT + 2)) 127.0.0.1:$((FIRST_PORT + 3))"
