@@ -11,6 +11,11 @@ const char *const study_fact_names[N_STUDY_FACTS] = {STUDY_FACTS(STUDY_FACT_NAME
 const char *const probe_kind_names[N_PROBE_KINDS + 1] = {PROBE_KINDS(PROBE_NAME)};
 const char *const probe_state_names[N_PROBE_STATES + 1] = {PROBE_STATES(PROBE_NAME)};
 
+const char *study_fact_label(enum study_fact fact)
+{
+	return fact == STUDY_OBJECTIVE ? "question" : study_fact_names[fact];
+}
+
 enum outcome outcome_by_name(const char *name)
 {
 	enum outcome outcome = 0;

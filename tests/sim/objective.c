@@ -82,7 +82,7 @@ int objective_expected_of_gate(void)
 	if (strstr(sim->output, "Passed:"))
 		return 0;
 	/* Such a drill has only recovered, and its verdict has no name in front. */
-	if (strstr(sim->output, "RTO judges nothing") && !strstr(sim->output, "Inconclusive:") &&
+	if (strstr(sim->output, "RTO does not apply") && !strstr(sim->output, "Inconclusive:") &&
 	    !strstr(sim->output, "Undecided:") && !strstr(sim->output, "So far"))
 		return 0;
 	return EXIT_UNDECIDED;

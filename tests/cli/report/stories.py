@@ -191,7 +191,7 @@ def slowing_cluster():
 
 @story
 def rebuilt():
-    """A data node's shards were rebuilt: the answer in words, and then one table. The RTO judges nothing."""
+    """A data node's shards were rebuilt: the answer in words, and then one table. The RTO does not apply."""
     return [rebuilds.drill("d1", 754)]
 
 
