@@ -84,7 +84,7 @@ static int fail_unseen(struct reader *r, size_t first_line, size_t last_line)
 /* An index pattern such as *-old is far more likely than an alias. */
 #define NO_ALIAS                                                                                   \
 	"YAML reads a leading * as an alias, which a plan cannot have; put a pattern in double "   \
-	"quotes, or write out the value"
+	"quotes, which a shell passes on only inside single quotes, or write out the value"
 
 static int fail_yaml(struct reader *r)
 {
