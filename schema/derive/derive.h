@@ -96,9 +96,10 @@ void watch_times_read(const struct trial_rows *rows, struct derived *to);
  * caller frees both with vec_done. */
 void watch_gaps_find(const struct trial_rows *rows, master_gaps *ret_gaps,
 		     master_gaps *ret_absences);
-/* Returns for how long no node responded, in periods of WATCH_SILENCE_US or more. A period is left
- * out if only restarted nodes respond after it, because the cluster was then really down. */
-int64_t watch_gaps_unseen_us(const struct trial_rows *rows);
+/* Finds the periods of WATCH_SILENCE_US or more in which no node responded. A period is left out if
+ * only restarted nodes respond after it, because the cluster was then really down. The caller frees
+ * ret with vec_done. */
+void watch_gaps_find_unseen(const struct trial_rows *rows, time_spans *ret);
 
 /* ---- log_times.c ----------------------------------------------------------------------------- */
 

@@ -101,13 +101,14 @@ void watch_gaps_find(const struct trial_rows *rows, master_gaps *ret_gaps,
 	gaps_find_absences(&changes, end_us, ret_absences);
 }
 
-int64_t watch_gaps_unseen_us(const struct trial_rows *rows)
+void watch_gaps_find_unseen(const struct trial_rows *rows, time_spans *ret)
 {
 	const struct sample_row *last_response[TRACK_MAX_NODES] = {}, *latest = nullptr;
 	bool responds[TRACK_MAX_NODES] = {};
 	size_t n_responding = 0;
-	/* The last period without a response, unless it is in the sum already. */
-	int64_t from_us = 0, length_us = 0, sum_us = 0;
+	/* The last period without a response, until it is added to ret, and the response before. */
+	struct interval period = INTERVAL_NEVER;
+	const struct sample_row *before_period = nullptr;
 
 	vec_for (sample, &rows->samples) {
 		int node = sample->node;
@@ -115,20 +116,22 @@ int64_t watch_gaps_unseen_us(const struct trial_rows *rows)
 
 		if (latest && !n_responding &&
 		    sample->done_us - latest->done_us >= WATCH_SILENCE_US) {
-			from_us = latest->done_us;
-			length_us = sample->done_us - (latest->done_us - latest->took_us);
+			before_period = latest;
+			period.lo_us = rows->base_us + latest->done_us - latest->took_us;
+			period.hi_us = rows->base_us + sample->done_us;
 		}
 		n_responding -= responds[node];
 		responds[node] = sample->view != nullptr;
 		n_responding += responds[node];
 		if (!sample->view)
 			continue;
-		if (before && before->done_us <= from_us &&
+		if (before_period && before && before <= before_period &&
 		    !has_restarted(before->view, sample->view, rows->names[node])) {
-			sum_us += length_us;
-			length_us = 0;
+			vec_push(ret, period);
+			before_period = nullptr;
 		}
 		last_response[node] = latest = sample;
 	}
-	return latest && latest->done_us == from_us ? sum_us + length_us : sum_us;
+	if (before_period && before_period == latest)
+		vec_push(ret, period);
 }

@@ -4,9 +4,17 @@
 
 /* What the samples show of a window, apart from its track. */
 struct window {
+	int version;
 	struct interval first_sign;
 	master_gaps gaps, absences;
+	time_spans unseen; /* no node responded */
 };
+
+/* The track can time only one absence, and only if rejoin kept contact with the cluster. */
+static bool needs_absences(const struct window *window)
+{
+	return window->absences.n > (window->unseen.n ? 0 : 1);
+}
 
 /* The track counts its times from the first sign. Tells whether such a time still means what its
  * name says. */
@@ -24,7 +32,7 @@ static bool is_still_valid(const struct metric_value *value, const struct window
 		/* The longest gap takes the place of the one from this origin. */
 		return is_only_gap && value->origin != ORIGIN_FAULT_ISSUED;
 	case METRIC_NODE_AWAY:
-		return window->absences.n <= 1;
+		return !needs_absences(window);
 	default:
 		return true;
 	}
@@ -43,25 +51,46 @@ static void drop_invalid_metrics(metric_values *values, const struct window *win
 	values->n = n_kept;
 }
 
+/* While no node responds, the cluster may be well and only rejoin may be cut off. So that time does
+ * not count in the lower bound. */
+static struct interval length_of(const struct master_gap *gap, const struct window *window)
+{
+	struct interval length = gap_length(gap);
+
+	vec_for (period, &window->unseen) {
+		int64_t from_us = track_max(period->lo_us, gap->lost.hi_us);
+		int64_t to_us = track_min(period->hi_us, gap->found.lo_us);
+
+		if (to_us > from_us)
+			length.lo_us = track_max(0, length.lo_us - (to_us - from_us));
+	}
+	return length;
+}
+
 /* Only the last gap can be without an end. */
-static struct interval sum_of_gaps(const master_gaps *gaps)
+static struct metric_value sum_of_gaps(const struct window *window)
 {
 	struct interval sum = {0, 0};
 
-	vec_for (gap, gaps) {
-		struct interval length = gap_length(gap);
+	vec_for (gap, &window->gaps) {
+		struct interval length = length_of(gap, window);
 
 		sum.lo_us += length.lo_us;
 		sum.hi_us = interval_was_seen(length) ? sum.hi_us + length.hi_us : TRACK_NEVER;
 	}
-	return sum;
+	return metric_value_of_length(METRIC_GAPS, ORIGIN_OWN, sum);
 }
 
-static void add_longest(metric_values *values, enum metric metric, const master_gaps *gaps)
+static struct metric_value longest_of(enum metric metric, const master_gaps *gaps,
+				      const struct window *window)
 {
-	struct interval length = gap_length(gaps_longest(gaps));
+	struct interval length = length_of(gaps_longest(gaps), window);
 
-	vec_push(values, metric_value_of_length(metric, ORIGIN_FAULT_ISSUED, length));
+	/* Another gap may have been seen for longer than the one that may have lasted longest. */
+	if (window->version >= SINCE_LOST_CONTACT)
+		vec_for (gap, gaps)
+			length.lo_us = track_max(length.lo_us, length_of(gap, window).lo_us);
+	return metric_value_of_length(metric, ORIGIN_FAULT_ISSUED, length);
 }
 
 /* Others may stop several nodes one after another, with a master in between. So each gap counts for
@@ -70,31 +99,21 @@ static void add_longest(metric_values *values, enum metric metric, const master_
 static void measure_each_gap(const struct trial_rows *rows, struct interval first_sign,
 			     metric_values *values)
 {
-	struct window window = {.first_sign = first_sign};
+	struct window window = {.version = rows->version, .first_sign = first_sign};
 
 	watch_gaps_find(rows, &window.gaps, &window.absences);
+	if (rows->version >= SINCE_LOST_CONTACT)
+		watch_gaps_find_unseen(rows, &window.unseen);
 	drop_invalid_metrics(values, &window);
 	if (window.gaps.n) {
-		add_longest(values, METRIC_LASTING, &window.gaps);
-		vec_push(values, metric_value_of_length(METRIC_GAPS, ORIGIN_OWN,
-							sum_of_gaps(&window.gaps)));
+		vec_push(values, longest_of(METRIC_LASTING, &window.gaps, &window));
+		vec_push(values, sum_of_gaps(&window));
 	}
-	if (window.absences.n > 1)
-		add_longest(values, METRIC_NODE_AWAY, &window.absences);
+	if (needs_absences(&window))
+		vec_push(values, longest_of(METRIC_NODE_AWAY, &window.absences, &window));
 	vec_done(&window.gaps);
 	vec_done(&window.absences);
-}
-
-/* While no node responds, the cluster may be well and only rejoin may be cut off. So that time
- * counts in no lower bound. */
-static void widen_for_lost_contact(const struct trial_rows *rows, metric_values *values)
-{
-	int64_t unseen_us = watch_gaps_unseen_us(rows);
-	struct metric_value *value;
-
-	vec_each (value, values)
-		if (value->lo_us > 0)
-			value->lo_us = track_max(0, value->lo_us - unseen_us);
+	vec_done(&window.unseen);
 }
 
 void watch_times_read(const struct trial_rows *rows, struct derived *to)
@@ -120,6 +139,4 @@ void watch_times_read(const struct trial_rows *rows, struct derived *to)
 	track_metrics(to->track, &to->metrics);
 	if (rows->version >= SINCE_WATCH_GAPS)
 		measure_each_gap(rows, verdict.first_sign, &to->metrics);
-	if (rows->version >= SINCE_LOST_CONTACT)
-		widen_for_lost_contact(rows, &to->metrics);
 }

@@ -107,6 +107,25 @@ speaks_of_no_trial() {
     run -1 rejoin gate w.sqlite --require 'lasting.max<25s'
 }
 
+@test "what was seen counts, whatever follows it in the same event" {
+    local lost_quorum=('after 2 watch node '{n1,n2}' kill' 'after 12 watch node n2 start')
+
+    watch '--for 60s' "${lost_quorum[@]}" "after 25 watch event 'network down' 60"
+    rejoin gate w.sqlite --require 'lasting.max<8s' | grep '^fail *lasting'
+    rejoin gate w.sqlite --require 'lasting.max<20s' | grep '^undecided *lasting'
+
+    # The master stays, so losing contact adds no outage.
+    watch '--for 80s' "${lost_quorum[@]}" "after 25 watch event 'network down' 30" 'after 60 watch node n1 start'
+    rejoin gate w.sqlite --require 'lasting.max<8s' | grep '^fail *lasting'
+    rejoin gate w.sqlite --require 'lasting.max<20s' | grep '^pass *lasting'
+    rejoin gate w.sqlite --require 'node_away.max<25s' | grep '^fail *node_away'
+    rejoin gate w.sqlite --require 'node_away.max<45s' | grep '^undecided *node_away'
+
+    # The watch ends 4 s into a second outage.
+    watch '--for 29s' "${lost_quorum[@]}" 'after 25 watch node n2 kill'
+    rejoin gate w.sqlite --require 'lasting.max<8s' | grep '^fail *lasting'
+}
+
 @test "a cluster that is red throughout blames no node" {
     watch '--for 10s' "$RED"
     [[ $headline == *'health is red)' && $summary != *back* ]]
