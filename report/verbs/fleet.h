@@ -58,6 +58,8 @@ struct fleet_study {
 	const char *uuid;
 	size_t file;		   /* index into the paths of fleet_choose */
 	int64_t has[FLEET_COUNTS]; /* trials, then sign-offs, then steps that were undone */
+	const char *sign_offs;	   /* all in one text, which each further one only extends */
+	const char *conflict;	   /* why no copy can stand for the others; NULL: one can */
 };
 struct fleet {
 	VEC(struct fleet_row) rows;
@@ -69,7 +71,8 @@ struct fleet {
 /* Chooses a file for each study, because copies and merged recordings repeat them. Whatever cannot
  * be read is left out. */
 void fleet_choose(struct fleet *fleet, const struct opt_args *paths);
-/* Opens one of these files, without the studies that are taken from others. */
+/* Opens one of these files, without the studies that are taken from others. ERR_ENV also if
+ * copies of one of its studies were signed separately, because either may have a rejection. */
 int fleet_open(struct fleet *fleet, const struct opt_args *paths, size_t file,
 	       const struct selection *selection, struct recording *ret, struct err *err);
 void fleet_add(struct fleet *fleet, const struct recording *recording);

@@ -86,6 +86,24 @@ year() {
     [ ! -s "$tmp/said" ]
 }
 
+@test "copies that were signed separately are refused, because either may have a rejection" {
+    drill accepted.sqlite --sizes 3 --trials 2 --warmup 0
+    drill unsigned.sqlite --sizes 3 --trials 2 --warmup 0 --seed 9
+    cd "$BATS_FILE_TMPDIR"
+    cp accepted.sqlite rejected.sqlite
+    rejoin sign rejected.sqlite --name B --decision rejected
+    # first as many sign-offs as the rejected copy, then more
+    for name in A C; do
+        rejoin sign accepted.sqlite --name "$name" --decision accepted
+        run -3 rejoin list accepted.sqlite rejected.sqlite unsigned.sqlite
+        [[ $output == *'was signed separately in accepted.sqlite and in rejected.sqlite'* ]]
+        [[ $output == *' unsigned.sqlite '* && $output != *"$name (accepted)"* ]]
+        run -3 rejoin list rejected.sqlite accepted.sqlite --clusters
+        run -3 rejoin page accepted.sqlite rejected.sqlite -o signed.html
+        [ ! -e signed.html ]
+    done
+}
+
 @test "a drill that is still running needs no heal, whatever the order of the files" {
     drill ended.sqlite --sizes 3 --trials 2
     drill running.sqlite --sizes 3 --trials 2 --state killed --seed 9
