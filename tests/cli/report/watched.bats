@@ -154,7 +154,7 @@ speaks_of_no_trial() {
 @test "the dots of a watch are events" {
     watch '--for 40s' 'after 2 watch node n1 kill' 'after 5 watch node n1 start' 'after 20 watch node n2 kill' 'after 25 watch node n2 start'
     grep 'One dot for each event' page.html
-    run ! grep '<title>trial' page.html
+    run ! grep -Ei '<title>trial|individual trials|whole trial' page.html
 }
 
 @test "an election of unknown length in logs has not timed out" {
