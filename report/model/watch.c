@@ -11,20 +11,38 @@ static void move_start(struct model_trial *trial, int64_t later_us)
 	trial->started = textf("%.10s %.12s", utc, utc + 11);
 }
 
+/* Returns when health first turned red in this window; INT64_MAX: it did not. A node without a
+ * master reports red too, so such polls do not count. */
+static int64_t turned_red_us(const struct model_trial *trial, struct store *store, struct err *err)
+{
+	int64_t masterless_until[TRACK_MAX_NODES] = {}; /* keys of health polls, by node */
+
+	store_for (poll, store, SQL_REPORT_RED_POLLS, err, STORE_INT(trial->id)) {
+		int64_t key = store_exact_int(poll, REPORT_RED_POLLS_HEALTH_KEY);
+		int64_t *until = &masterless_until[store_int(poll, REPORT_RED_POLLS_NODE)];
+
+		if (key <= *until)
+			continue;
+		store_for (row, store, SQL_REPORT_MASTERLESS_UNTIL, err, STORE_INT(key)) {
+			if (store_is_null(row, 0))
+				return store_int(poll, REPORT_RED_POLLS_DONE_US);
+			*until = store_exact_int(row, 0);
+		}
+	}
+	return INT64_MAX;
+}
+
 static void date_event(const struct model *model, struct model_trial *trial, struct store *store,
 		       struct err *err)
 {
-	int64_t sign_us = INT64_MAX;
+	int64_t sign_us = INT64_MAX, red_us;
 
 	if (model_is_event(model, trial))
 		store_for (row, store, SQL_REPORT_FIRST_SIGN, err, STORE_INT(trial->id))
 			sign_us = store_int_or(row, 0, INT64_MAX);
-	store_for (row, store, SQL_REPORT_TURNED_RED, err, STORE_INT(trial->id)) {
-		int64_t red_us = store_int(row, 0);
-
-		trial->has_turned_red = true;
-		sign_us = red_us < sign_us ? red_us : sign_us;
-	}
+	red_us = turned_red_us(trial, store, err);
+	trial->has_turned_red = red_us < INT64_MAX;
+	sign_us = red_us < sign_us ? red_us : sign_us;
 	if (sign_us < INT64_MAX && trial->started)
 		move_start(trial, sign_us);
 }
