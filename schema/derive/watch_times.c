@@ -10,6 +10,13 @@ struct window {
 	time_spans unseen; /* no node responded */
 };
 
+static void window_done(struct window *window)
+{
+	vec_done(&window->gaps);
+	vec_done(&window->absences);
+	vec_done(&window->unseen);
+}
+
 /* The track can time only one absence, and only if rejoin kept contact with the cluster. */
 static bool needs_absences(const struct window *window)
 {
@@ -111,9 +118,7 @@ static void measure_each_gap(const struct trial_rows *rows, struct interval firs
 	}
 	if (needs_absences(&window))
 		vec_push(values, longest_of(METRIC_NODE_AWAY, &window.absences, &window));
-	vec_done(&window.gaps);
-	vec_done(&window.absences);
-	vec_done(&window.unseen);
+	window_done(&window);
 }
 
 void watch_times_read(const struct trial_rows *rows, struct derived *to)
