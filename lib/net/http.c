@@ -10,29 +10,29 @@
 #include <sys/epoll.h>
 #include <unistd.h>
 
-/* One of libcurl's sockets. libcurl stops watching it after each request. We keep watching it until
- * it is closed, which is cheaper than adding it to epoll again. */
+/* A socket that libcurl wants watched: a connection in use, or that of a name's lookup. */
 struct http_socket {
 	struct http *http;
 	struct loop_source *source;
 	curl_socket_t fd;
-	uint32_t events;
-	bool idle; /* no request uses it */
 };
 
 static void drop_socket(struct http_socket *socket)
 {
+	if (!socket)
+		return;
 	loop_unwatch(socket->http->loop, socket->source);
 	socket->http->sockets.v[socket->fd] = NULL;
 	free(socket);
 }
 
-int http_close_socket(void *arg, curl_socket_t fd)
+/* Returns NULL for a handle of libcurl's own. */
+static struct http_call *call_of(CURL *easy)
 {
-	struct http *http = arg;
-	if ((size_t)fd < http->sockets.n && http->sockets.v[fd])
-		drop_socket(http->sockets.v[fd]);
-	return close(fd);
+	char *call = nullptr;
+
+	curl_easy_getinfo(easy, CURLINFO_PRIVATE, &call);
+	return (struct http_call *)call;
 }
 
 static void reap(void *arg)
@@ -40,13 +40,9 @@ static void reap(void *arg)
 	struct http *http = arg;
 	CURLMsg *msg;
 	int left;
-	while ((msg = curl_multi_info_read(http->multi, &left))) {
-		struct http_call *call = NULL;
-		if (msg->msg != CURLMSG_DONE)
-			continue;
-		curl_easy_getinfo(msg->easy_handle, CURLINFO_PRIVATE, (char **)&call);
-		http_call_end(call, msg->data.result);
-	}
+	while ((msg = curl_multi_info_read(http->multi, &left)))
+		if (msg->msg == CURLMSG_DONE)
+			http_call_end(call_of(msg->easy_handle), msg->data.result);
 }
 
 static void on_timer(void *arg)
@@ -62,11 +58,7 @@ static void on_socket(void *arg, uint32_t events)
 	struct http_socket *socket = arg;
 	struct http *http = socket->http;
 	int mask = 0, running;
-	if (socket->idle) {
-		/* The server closed the connection. libcurl notices when it needs it again. */
-		drop_socket(socket);
-		return;
-	}
+
 	if (events & (EPOLLIN | EPOLLHUP | EPOLLRDHUP))
 		mask |= CURL_CSELECT_IN;
 	if (events & EPOLLOUT)
@@ -77,42 +69,32 @@ static void on_socket(void *arg, uint32_t events)
 	reap(http);
 }
 
+static int watch_socket(struct http *http, curl_socket_t fd, int what)
+{
+	uint32_t events =
+		(what & CURL_POLL_IN ? EPOLLIN : 0) | (what & CURL_POLL_OUT ? EPOLLOUT : 0);
+	struct http_socket *socket = mem_alloc(sizeof *socket);
+	struct err err = ERR_INIT;
+
+	*socket = (struct http_socket){.http = http, .fd = fd};
+	if (loop_watch(http->loop, fd, events, on_socket, socket, &socket->source, &err))
+		free(socket);
+	else
+		http->sockets.v[fd] = socket;
+	return err.code;
+}
+
+/* After CURL_POLL_REMOVE, libcurl may close the socket without notice. This never returns an error,
+ * because libcurl would then stop its timer, and no other request would end. */
 static int socket_wanted(CURL *easy, curl_socket_t fd, int what, void *arg, void *known)
 {
 	struct http *http = arg;
-	struct http_socket *socket;
-	uint32_t events = 0;
-	struct err err = ERR_INIT;
 
 	while (http->sockets.n <= (size_t)fd)
 		vec_push(&http->sockets, NULL);
-	socket = http->sockets.v[fd];
-	if (what == CURL_POLL_REMOVE) {
-		if (socket)
-			socket->idle = true;
-		return 0;
-	}
-	if (what & CURL_POLL_IN)
-		events |= EPOLLIN;
-	if (what & CURL_POLL_OUT)
-		events |= EPOLLOUT;
-	if (socket && !socket->idle && socket->events == events)
-		return 0;
-	if (socket && loop_rewatch(http->loop, socket->source, events) == 0) {
-		socket->idle = false;
-		socket->events = events;
-		return 0;
-	}
-	/* The resolver closes its sockets without telling us, so fd may be a new file by now. */
-	if (socket)
-		drop_socket(socket);
-	socket = mem_alloc(sizeof *socket);
-	*socket = (struct http_socket){.http = http, .fd = fd, .events = events};
-	if (loop_watch(http->loop, fd, events, on_socket, socket, &socket->source, &err)) {
-		free(socket);
-		return -1;
-	}
-	http->sockets.v[fd] = socket;
+	drop_socket(http->sockets.v[fd]);
+	if (what != CURL_POLL_REMOVE && watch_socket(http, fd, what) && call_of(easy))
+		http_call_abort(call_of(easy), "the event loop cannot watch the connection");
 	return 0;
 }
 
@@ -329,8 +311,7 @@ void http_close(struct http *http)
 	loop_timer_stop(http->loop, &http->timer);
 	loop_timer_stop(http->loop, &http->reap);
 	for (size_t i = 0; i < http->sockets.n; i++)
-		if (http->sockets.v[i])
-			drop_socket(http->sockets.v[i]);
+		drop_socket(http->sockets.v[i]);
 	vec_done(&http->sockets);
 	free(http);
 	curl_global_cleanup();

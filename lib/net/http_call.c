@@ -33,7 +33,8 @@ struct http_call {
 	bool busy;
 	int64_t sent_us;
 	struct tls_client tls;
-	struct loop_timer wait; /* while the request waits in the TLS queue */
+	struct loop_timer wait;	 /* while the request waits in the TLS queue */
+	struct loop_timer abort; /* see http_call_abort */
 	char why[CURL_ERROR_SIZE];
 	struct http_answer answer; /* the last one */
 	http_fn *fn;
@@ -166,8 +167,6 @@ static void prepare(struct http_call *call)
 	/* After a time-out, leave the resolver's thread alone instead of waiting for it. */
 	curl_easy_setopt(call->easy, CURLOPT_QUICK_EXIT, 1L);
 #endif
-	curl_easy_setopt(call->easy, CURLOPT_CLOSESOCKETFUNCTION, http_close_socket);
-	curl_easy_setopt(call->easy, CURLOPT_CLOSESOCKETDATA, call->http);
 	curl_easy_setopt(call->easy, CURLOPT_PROXY, "");
 	curl_easy_setopt(call->easy, CURLOPT_NOPROXY, "*"); /* ignores $no_proxy */
 #if LIBCURL_VERSION_NUM >= 0x075500			    /* 7.85 */
@@ -252,6 +251,7 @@ void http_call_end(struct http_call *call, CURLcode code)
 	struct http_answer answer = {
 		.done_us = clock_us(), .sent_us = call->sent_us, .headers = ""};
 
+	loop_timer_stop(call->http->loop, &call->abort);
 	answer.n_connects = count_connects(call);
 	if (call->http->access.keeps_certificate)
 		answer.certificate = keep_certificate(call);
@@ -285,6 +285,17 @@ void http_call_end(struct http_call *call, CURLcode code)
 	deliver(call, &answer);
 }
 
+static void on_abort(void *arg)
+{
+	http_call_end(arg, CURLE_ABORTED_BY_CALLBACK);
+}
+
+void http_call_abort(struct http_call *call, const char *why)
+{
+	str_format(call->why, sizeof call->why, "%s", why);
+	loop_timer_set(call->http->loop, &call->abort, clock_us());
+}
+
 /* Hands the request to libcurl, unless it has to wait. left_us 0: it has no time limit. */
 static void start_or_wait(struct http_call *call, int64_t left_us)
 {
@@ -298,7 +309,10 @@ static void start_or_wait(struct http_call *call, int64_t left_us)
 	if (call->n_moves != http->moves->n)
 		prepare(call);
 	curl_easy_setopt(call->easy, CURLOPT_TIMEOUT_MS, (long)(left_us / US_PER_MS));
-	curl_multi_add_handle(http->multi, call->easy);
+	CURLMcode refusal = curl_multi_add_handle(http->multi, call->easy);
+
+	if (refusal)
+		http_call_abort(call, curl_multi_strerror(refusal));
 	http->n_added++;
 	/* Send it now, not in the next round of the loop, so that sent_us is exact. */
 	curl_multi_socket_action(http->multi, CURL_SOCKET_TIMEOUT, 0, &running);
@@ -385,6 +399,7 @@ struct http_call *http_call_new(struct http *http, const char *url, int64_t time
 				   .fn = fn,
 				   .arg = arg};
 	call->wait = (struct loop_timer){.fn = on_wait_over, .arg = call};
+	call->abort = (struct loop_timer){.fn = on_abort, .arg = call};
 	call->tls = (struct tls_client){.loop = http->loop, .wake = &call->wait};
 	call->easy = curl_easy_init();
 	if (!call->easy)
@@ -455,6 +470,7 @@ void http_call_free(struct http_call *call)
 		call->http->n_added--;
 	}
 	loop_timer_stop(call->tls.loop, &call->wait);
+	loop_timer_stop(call->tls.loop, &call->abort);
 	tls_queue_leave(&call->tls);
 	free(call->tls.server);
 	curl_easy_cleanup(call->easy);

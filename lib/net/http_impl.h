@@ -28,11 +28,11 @@ struct http {
 	VEC(struct http_socket *) sockets; /* by descriptor; NULL: not watched */
 };
 
-/* For CURLOPT_CLOSESOCKETFUNCTION; arg is the struct http. Stops watching the socket and closes
- * it. */
-int http_close_socket(void *arg, curl_socket_t fd);
 /* http_call.c: ends a request. Calls fn, which may free the call. */
 void http_call_end(struct http_call *call, CURLcode code);
+/* http_call.c: makes a request fail from the loop, if libcurl cannot carry it out. libcurl's
+ * callbacks may call this. */
+void http_call_abort(struct http_call *call, const char *why);
 /* http_failure.c: returns why a request has ended with this code and message of libcurl. */
 enum failure_cause http_failure_of(CURL *easy, CURLcode code, const char *message);
 

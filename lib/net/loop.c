@@ -21,9 +21,9 @@ enum { MAX_EVENTS = 256, HASTY_NICE = -10, ARMED_EXPIRED = -1, LOOK_US = 1000 };
 
 struct loop_source {
 	int fd;
+	uint32_t serial; /* tells its events from those of earlier sources with the same fd */
 	loop_fd_fn *fn;
 	void *arg;
-	bool dead;
 };
 
 struct loop {
@@ -39,8 +39,9 @@ struct loop {
 	int64_t ran_us;		   /* when the timers were last looked at */
 	int64_t stalled_us;	   /* see loop_stalled_us */
 	struct loop_timer *timers; /* sorted by due_us */
-	/* freed after the round, because events in hand may still point to them */
-	VEC(struct loop_source *) dead;
+	/* By descriptor: the source that has registered it last; NULL: it is not watched. */
+	VEC(struct loop_source *) owners;
+	uint32_t last_serial;
 	struct loop_source *timer_source, *signal_source;
 };
 
@@ -119,35 +120,64 @@ static void on_timerfd(void *arg, uint32_t events)
 
 /* ---- descriptors ---- */
 
+static struct epoll_event registration_of(const struct loop_source *source, uint32_t events)
+{
+	return (struct epoll_event){.events = events,
+				    .data.u64 =
+					    (uint64_t)source->serial << 32 | (uint32_t)source->fd};
+}
+
+/* Returns NULL if the source has been removed or replaced since the event was fetched. */
+static const struct loop_source *source_of(const struct loop *loop, const struct epoll_event *event)
+{
+	const struct loop_source *owner = loop->owners.v[(uint32_t)event->data.u64];
+
+	return owner && owner->serial == event->data.u64 >> 32 ? owner : nullptr;
+}
+
+/* epoll knows a registration only by its number, which the kernel reuses after a close. */
+static bool owns_descriptor(const struct loop *loop, const struct loop_source *source)
+{
+	return loop->owners.v[source->fd] == source;
+}
+
 int loop_watch(struct loop *loop, int fd, uint32_t events, loop_fd_fn *fn, void *arg,
 	       struct loop_source **ret_source, struct err *err)
 {
 	struct loop_source *source = mem_alloc(sizeof *source);
-	struct epoll_event event;
 
-	*source = (struct loop_source){.fd = fd, .fn = fn, .arg = arg};
-	event = (struct epoll_event){.events = events, .data.ptr = source};
+	*source =
+		(struct loop_source){.fd = fd, .serial = ++loop->last_serial, .fn = fn, .arg = arg};
+	struct epoll_event event = registration_of(source, events);
+
+	/* This fails if the file is watched already. So if it works, any earlier owner's file has
+	 * been closed. */
 	if (epoll_ctl(loop->epfd, EPOLL_CTL_ADD, fd, &event) < 0) {
 		free(source);
 		return err_set(err, ERR_ENV, "event loop: epoll_ctl: %s", strerror(errno));
 	}
+	while (loop->owners.n <= (size_t)fd)
+		vec_push(&loop->owners, nullptr);
+	loop->owners.v[fd] = source;
 	*ret_source = source;
 	return 0;
 }
 
-int loop_rewatch(struct loop *loop, struct loop_source *source, uint32_t events)
+void loop_rewatch(struct loop *loop, struct loop_source *source, uint32_t events)
 {
-	struct epoll_event event = {.events = events, .data.ptr = source};
-	return epoll_ctl(loop->epfd, EPOLL_CTL_MOD, source->fd, &event);
+	struct epoll_event event = registration_of(source, events);
+
+	if (owns_descriptor(loop, source))
+		epoll_ctl(loop->epfd, EPOLL_CTL_MOD, source->fd, &event);
 }
 
 void loop_unwatch(struct loop *loop, struct loop_source *source)
 {
-	if (!source || source->dead)
-		return;
-	epoll_ctl(loop->epfd, EPOLL_CTL_DEL, source->fd, NULL);
-	source->dead = true;
-	vec_push(&loop->dead, source);
+	if (source && owns_descriptor(loop, source)) {
+		epoll_ctl(loop->epfd, EPOLL_CTL_DEL, source->fd, nullptr);
+		loop->owners.v[source->fd] = nullptr;
+	}
+	free(source);
 }
 
 /* ---- processes ---- */
@@ -385,7 +415,7 @@ void loop_close(struct loop *loop)
 		return;
 	loop_unwatch(loop, loop->timer_source);
 	loop_unwatch(loop, loop->signal_source);
-	vec_free(&loop->dead);
+	vec_done(&loop->owners);
 	loop_stay_awake(loop, false);
 	if (loop->sigfd >= 0)
 		close(loop->sigfd);
@@ -462,15 +492,15 @@ static void run_round(struct loop *loop)
 	n = ask(loop, events);
 	run_timers(loop);
 	for (int i = 0; i < n; i++) {
-		struct loop_source *source = events[i].data.ptr;
-		if (source->dead)
+		const struct loop_source *source = source_of(loop, &events[i]);
+
+		if (!source)
 			continue;
 		source->fn(source->arg, events[i].events);
 		/* Reading an answer may take long. Run what fell due meanwhile before the other
 		 * events. */
 		run_timers(loop);
 	}
-	vec_free(&loop->dead);
 }
 
 static void on_deadline(void *arg)

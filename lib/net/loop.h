@@ -26,15 +26,16 @@ bool loop_hasten(void);
  * write access to that device, usually root. Returns whether it is on. */
 bool loop_stay_awake(struct loop *loop, bool on);
 
-/* Descriptors. events are EPOLL* bits; loop_rewatch changes them and returns epoll_ctl's result.
- * The fd stays the caller's. */
+/* Descriptors. events are EPOLL* bits, and loop_rewatch changes them. The fd stays the caller's.
+ *
+ * Call loop_unwatch before you close the fd. It frees the source, and NULL is fine. If the fd was
+ * closed first, the source can no longer affect whoever watches that number next. */
 typedef void loop_fd_fn(void *arg, uint32_t events);
 struct loop_source;
 int loop_watch(struct loop *loop, int fd, uint32_t events, loop_fd_fn *fn, void *arg,
 	       struct loop_source **ret_source, struct err *err);
-int loop_rewatch(struct loop *loop, struct loop_source *source, uint32_t events);
-void loop_unwatch(struct loop *loop,
-		  struct loop_source *source); /* call it before closing the fd; NULL is fine */
+void loop_rewatch(struct loop *loop, struct loop_source *source, uint32_t events);
+void loop_unwatch(struct loop *loop, struct loop_source *source);
 
 /* Timers, on CLOCK_MONOTONIC. The struct is part of the caller's; all zeros means stopped. Setting
  * a running timer moves it. A timer fires once. */

@@ -112,6 +112,11 @@ void http_call_free(struct http_call *call)
 	free(call);
 }
 
+void http_call_abort(struct http_call *call, const char *why)
+{
+	abort(); /* libcurl has no requests */
+}
+
 void http_call_end(struct http_call *call, CURLcode code)
 {
 	(void)call, (void)code;

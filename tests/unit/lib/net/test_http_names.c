@@ -7,10 +7,13 @@
 #include "tests/unit/unit.h"
 #include <curl/curlver.h>
 #include <dlfcn.h>
+#include <errno.h>
 #include <netdb.h>
 #include <stdatomic.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/epoll.h>
+#include <sys/syscall.h>
 #include <unistd.h>
 
 static struct loop *loop;
@@ -39,6 +42,23 @@ int getaddrinfo(const char *name, const char *service, const struct addrinfo *hi
 		usleep(1000);
 	code = real(is_pod ? "127.0.0.1" : name, is_pod ? port : service, hints, ret_list);
 	n_resolving--;
+	return code;
+}
+
+static int n_watched;	   /* descriptors that the loop has added, and not removed */
+static bool is_epoll_full; /* as at the limit fs.epoll.max_user_watches */
+
+int epoll_ctl(int epfd, int op, int fd, struct epoll_event *event)
+{
+	if (is_epoll_full && op == EPOLL_CTL_ADD) {
+		errno = ENOSPC;
+		return -1;
+	}
+	int code = (int)syscall(SYS_epoll_ctl, epfd, op, fd, event);
+
+	/* A descriptor that was closed first cannot be removed. */
+	if (code == 0)
+		n_watched += (op == EPOLL_CTL_ADD) - (op == EPOLL_CTL_DEL);
 	return code;
 }
 
@@ -118,6 +138,30 @@ static void a_host_that_moved_is_found_at_once(void **state)
 	assert_int_equal(ask(), HTTP_ANSWERED);
 }
 
+/* libcurl closes the socket of a lookup by itself, and a command may get its number next. */
+static void no_socket_stays_watched_after_its_request(void **state)
+{
+	int n_before = n_watched;
+
+	assert_int_equal(ask(), HTTP_ANSWERED);
+	assert_int_equal(n_watched, n_before);
+	fake_say(&fake, "now n1 refuse", 1);
+	for (int i = 0; i < 20; i++) {
+		assert_int_equal(ask(), HTTP_NET_ERROR);
+		assert_int_equal(n_watched, n_before);
+	}
+}
+
+static void a_request_fails_if_its_socket_cannot_be_watched(void **state)
+{
+	make_call(0); /* No timeout would end it. */
+	is_slow = is_epoll_full = true;
+	assert_int_equal(ask(), HTTP_NET_ERROR);
+	assert_non_null(strstr(http_answer_of(call)->why, "cannot watch"));
+	is_slow = is_epoll_full = false;
+	assert_int_equal(ask(), HTTP_ANSWERED);
+}
+
 static void await_resolver(bool is_resolving)
 {
 	int64_t end_us = clock_us() + 30 * US_PER_S;
@@ -151,6 +195,10 @@ int main(void)
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test_setup_teardown(a_host_that_moved_is_found_at_once, set_up,
 						tear_down),
+		cmocka_unit_test_setup_teardown(no_socket_stays_watched_after_its_request, set_up,
+						tear_down),
+		cmocka_unit_test_setup_teardown(a_request_fails_if_its_socket_cannot_be_watched,
+						set_up, tear_down),
 		cmocka_unit_test_setup_teardown(a_slow_resolver_holds_nothing_up, set_up,
 						tear_down),
 	};

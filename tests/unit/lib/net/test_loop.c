@@ -234,11 +234,85 @@ static void rewatch_changes_the_events(void **state)
 	assert_int_equal(pipe(fds), 0);
 	assert_int_equal(loop_watch(*state, fds[1], 0, on_count, &n, &source, &err), 0);
 	assert_int_equal(loop_wait(*state, counted, &n, soon(2), false), LOOP_DEADLINE);
-	assert_int_equal(loop_rewatch(*state, source, EPOLLOUT), 0);
+	loop_rewatch(*state, source, EPOLLOUT);
 	assert_int_equal(loop_wait(*state, counted, &n, soon(30000), false), LOOP_DONE);
 	loop_unwatch(*state, source);
 	close(fds[0]);
 	close(fds[1]);
+}
+
+/* A source whose descriptor was closed behind its back, and one that has got the same number. */
+struct reuse {
+	struct loop *loop;
+	struct loop_source *stale, *fresh;
+	int fds[2];
+	int n_stale, n_fresh;
+};
+
+static void watch_full_pipe(struct reuse *reuse, int *n_events, struct loop_source **ret_source)
+{
+	assert_int_equal(pipe(reuse->fds), 0);
+	assert_int_equal(write(reuse->fds[1], "x", 1), 1);
+	assert_int_equal(loop_watch(reuse->loop, reuse->fds[0], EPOLLIN, on_count, n_events,
+				    ret_source, &(struct err)ERR_INIT),
+			 0);
+}
+
+static void reuse_number(void *arg)
+{
+	struct reuse *reuse = arg;
+	int number = reuse->fds[0];
+
+	close(reuse->fds[0]);
+	close(reuse->fds[1]);
+	watch_full_pipe(reuse, &reuse->n_fresh, &reuse->fresh);
+	assert_int_equal(reuse->fds[0], number);
+}
+
+static void expect_only_fresh_events(struct reuse *reuse)
+{
+	assert_int_equal(loop_wait(reuse->loop, counted, &reuse->n_fresh, soon(5000), false),
+			 LOOP_DONE);
+	assert_int_equal(reuse->n_stale, 0);
+	loop_unwatch(reuse->loop, reuse->fresh);
+	close(reuse->fds[0]);
+	close(reuse->fds[1]);
+}
+
+static void a_stale_source_leaves_its_successor_alone(void **state)
+{
+	struct reuse reuse = {.loop = *state};
+
+	watch_full_pipe(&reuse, &reuse.n_stale, &reuse.stale);
+	reuse_number(&reuse);
+	loop_rewatch(reuse.loop, reuse.stale, 0);
+	loop_unwatch(reuse.loop, reuse.stale);
+	expect_only_fresh_events(&reuse);
+}
+
+/* Timers run after the events of a round were fetched, and before they are handled. */
+static void a_fetched_event_of_a_reused_number_reaches_nobody(void **state)
+{
+	struct reuse reuse = {.loop = *state};
+	struct loop_timer timer = {.fn = reuse_number, .arg = &reuse};
+
+	watch_full_pipe(&reuse, &reuse.n_stale, &reuse.stale);
+	loop_timer_set(reuse.loop, &timer, 1);
+	assert_int_equal(loop_wait(reuse.loop, NULL, NULL, 1, false), LOOP_DEADLINE);
+	assert_int_equal(reuse.n_fresh, 0);
+	loop_unwatch(reuse.loop, reuse.stale);
+	expect_only_fresh_events(&reuse);
+}
+
+static void a_descriptor_has_one_source(void **state)
+{
+	struct reuse reuse = {.loop = *state};
+
+	watch_full_pipe(&reuse, &reuse.n_fresh, &reuse.fresh);
+	assert_int_equal(loop_watch(reuse.loop, reuse.fds[0], EPOLLIN, on_count, &reuse.n_stale,
+				    &reuse.stale, &(struct err)ERR_INIT),
+			 ERR_ENV);
+	expect_only_fresh_events(&reuse);
 }
 
 static void a_closed_descriptor_is_an_error(void **state)
@@ -512,6 +586,9 @@ int main(void)
 		LOOP_TEST(instants_long_past_fire_at_once),
 		LOOP_TEST(sources_are_unwatched_in_callbacks),
 		LOOP_TEST(rewatch_changes_the_events),
+		LOOP_TEST(a_stale_source_leaves_its_successor_alone),
+		LOOP_TEST(a_fetched_event_of_a_reused_number_reaches_nobody),
+		LOOP_TEST(a_descriptor_has_one_source),
 		LOOP_TEST(a_closed_descriptor_is_an_error),
 		LOOP_TEST(waits_end_as_they_should),
 		LOOP_TEST(signals_end_waits_that_ask),
