@@ -42,12 +42,12 @@ struct http_call *service_call(struct service *service, const char *method, cons
  */
 int64_t service_retry_at_us(const struct http_answer *answer, int n_tries);
 
-/* GETs a path and waits for the answer. ERR_ENV unless its status is 200. An answer longer than
- * max_bytes is cut and sets ret_cut; if ret_cut is NULL, it is an error. ret_status (may be NULL)
- * gets the HTTP status, or 0 if there was no answer. */
-int service_read(struct service *service, const char *path, size_t max_bytes, struct str *ret_body,
-		 bool *ret_cut, long *ret_status, struct err *err);
-/* Like service_read, but parses the answer as JSON. The caller owns *ret_json. */
+/* GETs a log and waits for it. ERR_ENV unless the status is 200, and ERR_INTERRUPTED if a signal
+ * has ended the wait. A log longer than max_bytes is cut and sets ret_cut. */
+int service_read_log(struct service *service, const char *path, size_t max_bytes,
+		     struct str *ret_body, bool *ret_cut, struct err *err);
+/* GETs a path and parses the answer as JSON, which the caller owns. ERR_ENV unless its status is
+ * 200. ret_status (may be NULL) gets the HTTP status, or 0 if there was no answer. */
 int service_get(struct service *service, const char *path, json_t **ret_json, long *ret_status,
 		struct err *err);
 /* The same for a POST, which may also be answered with 201. */

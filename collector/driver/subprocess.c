@@ -568,30 +568,3 @@ void subprocess_pass_variable(plan_texts *env, const char *name)
 	secret_note_variable(name, getenv(name));
 	subprocess_set_env(env, name, getenv(name));
 }
-
-/* ---- waiting for the end --------------------------------------------------------------------- */
-
-void subprocess_fill_slot(void *arg, struct subprocess_result *result)
-{
-	struct subprocess_slot *slot = arg;
-
-	subprocess_result_done(&slot->result);
-	slot->result = *result;
-	slot->call = NULL;
-	result->out = result->error_output = result->why = (struct str)STR_INIT;
-}
-
-static bool is_over(void *arg)
-{
-	return !((const struct subprocess_slot *)arg)->call;
-}
-
-int subprocess_wait(struct loop *loop, struct subprocess_slot *slot, bool interruptible,
-		    struct err *err)
-{
-	if (loop_wait(loop, is_over, slot, 0, interruptible) == LOOP_DONE)
-		return 0;
-	subprocess_abandon(slot->call);
-	slot->call = NULL;
-	return err_set(err, ERR_INTERRUPTED, "interrupted");
-}

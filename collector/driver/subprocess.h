@@ -107,6 +107,9 @@ void subprocess_fill_slot(void *arg, struct subprocess_result *result);
 int subprocess_wait(struct loop *loop, struct subprocess_slot *slot, bool interruptible,
 		    struct err *err);
 
+/* The same for a program that only reads: see slow_wait_for_read. */
+int subprocess_wait_for_read(struct loop *loop, struct subprocess_slot *slot, struct err *err);
+
 /* Starts a program and waits for it. spec needs no fn or arg. Call subprocess_result_done even
  * after a failure. This is inline so that the simulator, which replaces both calls at link time,
  * also sees them here. */

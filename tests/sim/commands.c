@@ -518,6 +518,8 @@ int __wrap_subprocess_begin(struct loop *loop, const struct subprocess_spec *spe
 void __wrap_subprocess_cancel(struct subprocess *call)
 {
 	rules_require(!call->is_variant_hook, RULE_HOOK_IS_NOT_CUT_OFF);
+	if (call->result.end == SUBPROCESS_TIMED_OUT)
+		loop_timer_set(clock_loop(), &call->timer, sim->world.now_us);
 	call->result.end = SUBPROCESS_SIGNALLED;
 }
 
@@ -544,19 +546,4 @@ void __wrap_subprocess_leave(struct subprocess *call)
 pid_t __wrap_subprocess_pid(const struct subprocess *call)
 {
 	return HOOK_PID;
-}
-
-static bool has_ended(void *arg)
-{
-	const struct subprocess_slot *slot = arg;
-
-	return !slot->call;
-}
-
-/* The commands that are waited for are too short to be interrupted. */
-int __wrap_subprocess_wait(struct loop *loop, struct subprocess_slot *slot, bool interruptible,
-			   struct err *err)
-{
-	loop_wait(loop, has_ended, slot, 0, false);
-	return 0;
 }

@@ -1,7 +1,7 @@
 #include "collector/cluster/observe/change_probe.h"
 #include "collector/cluster/api/ask.h"
 #include "collector/cluster/api/mark.h"
-#include "lib/cli/log.h"
+#include "lib/cli/slow_wait.h"
 #include "lib/clock.h"
 #include "lib/mem.h"
 #include <stdlib.h>
@@ -65,7 +65,8 @@ void change_requests_await(change_requests *abandoned, struct loop *loop)
 {
 	if (drop_ended(abandoned))
 		return;
-	log_status("waiting for an update that is still on its way to the master");
+	SLOW_WAIT(loop, "an update that is still on its way to the master");
+
 	loop_wait(loop, drop_ended, abandoned, clock_us() + ABANDONED_LIMIT_US, false);
 }
 
