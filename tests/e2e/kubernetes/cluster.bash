@@ -1,5 +1,5 @@
 # A real Kubernetes with one node, which leaves the machine as it was. Its scripts and configuration are in cluster/;
-# start reading at cluster/run. Load common and containers first.
+# start reading at cluster/node. Load common and containers first.
 # shellcheck shell=bash
 
 # Prints why this machine cannot run the cluster, or nothing if it can.
@@ -28,7 +28,7 @@ kube_start() {
     ln -s "$programs" "$KUBE/bin"
     "$scripts/make-image" > "$KUBE/image.tar"
     # setsid keeps ^C from interrupting the clean-up.
-    setsid "$scripts/run" "$KUBE" $$ &> "$KUBE/logs/node.log" < /dev/null 3>&- &
+    setsid "$E2E/isolate" "$KUBE" $$ "$scripts/node" &> "$KUBE/logs/node.log" < /dev/null 3>&- &
     export KUBE_PID=$!
     await kube_start_is_over
     [[ -e $KUBE/ready ]] || { tail -n 5 "$KUBE"/logs/* && return 1; }
