@@ -79,7 +79,10 @@ int64_t commands_act(const char *verb, int node)
 	if (str_same(verb, "kill"))
 		host->is_stuck = false;
 	if (str_same(verb, "vanish"))
-		n->has_vanished = host->is_off = n->is_up;
+		n->has_vanished = n->is_up;
+	/* Behind {block}, ssh goes on working. */
+	if (str_same(verb, "vanish") && !host->has_table)
+		host->is_off = n->is_up;
 	if (is_any_of(verb, "stop", "kill") || str_same(verb, "vanish"))
 		done_us = end_process(n, !str_same(verb, "stop"));
 	else if (is_any_of(verb, "pause", "resume"))
@@ -244,9 +247,21 @@ static int run_status(struct subprocess *call, int node)
 	return 0;
 }
 
+/* It follows a vanish whose kill has reported an error, and only prevents a restart. */
+static bool does_stop_complete_vanish(const char *verb, int node)
+{
+	const struct node *n = &sim->world.nodes[node];
+
+	return str_same(verb, "stop") && sim->world.hosts[node].has_table && n->has_vanished;
+}
+
 /* Returns the exit code. */
 static int run_on_node(struct subprocess *call, const char *verb, int node)
 {
+	if (does_stop_complete_vanish(verb, node)) {
+		world_note("stop after vanish", node);
+		return 0;
+	}
 	if (str_same(verb, "logs")) {
 		if (!script)
 			platform_add_log(node, &call->result.out);
@@ -254,7 +269,9 @@ static int run_on_node(struct subprocess *call, const char *verb, int node)
 	}
 	if (!str_same(verb, "status")) {
 		run_action(call, verb, node);
-		return str_same(verb, "kill") && sim->scenario.kill_errs;
+		return sim->scenario.kill_errs &&
+		       (str_same(verb, "kill") ||
+			(str_same(verb, "vanish") && call->firewall.block_us));
 	}
 	return run_status(call, node);
 }
@@ -290,7 +307,7 @@ static void log_in(struct subprocess *call, const char *verb, int node)
 		call->result.code = EXIT_SSH;
 		return;
 	}
-	if (!is_any_of(verb, "status", "logs"))
+	if (!is_any_of(verb, "status", "logs") && !does_stop_complete_vanish(verb, node))
 		commands_note_decision(verb, node);
 	if (!sim->scenario.login_us) {
 		call->result.code = run_on_node(call, verb, node);
@@ -362,6 +379,9 @@ static bool run_overridden(struct subprocess *call, const char *name, int node)
 	}
 	if (node != NO_NODE && !is_any_of(name, "status", "logs"))
 		world_note(note, node);
+	if (str_same(how, "blocks and fails"))
+		sim->world.nodes[node].is_cut =
+			firewall_run(call->firewall, node, &call->result.out);
 	if (str_starts(how, "leaves the process"))
 		sim->world.hosts[node].is_stuck = true;
 	if ((str_starts(how, "works and") || str_starts(how, "leaves the process")) &&

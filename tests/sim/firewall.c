@@ -10,6 +10,7 @@ struct firewall_command firewall_read(const char *text)
 
 	return (struct firewall_command){
 		.block_us = timeout ? atoi(timeout + strlen("; timeout ")) * US_PER_S : 0,
+		.confirms_block = text && strstr(text, "echo rejoin: blocked"),
 		.unblocks = text && strstr(text, "list tables")};
 }
 
@@ -21,6 +22,8 @@ bool firewall_run(struct firewall_command command, int node, struct str *out)
 		host->has_table = true;
 		host->blocked_until_us = sim->world.now_us + command.block_us;
 	}
+	if (command.confirms_block)
+		str_add(out, "rejoin: blocked\n");
 	if (!command.unblocks)
 		return true;
 	if (script && !str_same(overrides_of_command("nft", node), "works"))

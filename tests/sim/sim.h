@@ -806,7 +806,7 @@ void events_end(void);
 
 struct firewall_command {
 	int64_t block_us; /* until its rules expire; 0: it adds none */
-	bool unblocks;
+	bool confirms_block, unblocks;
 };
 struct firewall_command firewall_read(const char *text); /* of a command; NULL is fine */
 /* Adds what the command prints. Returns false if nft fails. */

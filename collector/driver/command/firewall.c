@@ -8,6 +8,7 @@
 #define TABLE "table inet rejoin"
 /* "delete" alone would fail if there is no such table. */
 #define DELETE_TABLE "add " TABLE "; delete " TABLE
+#define ADDED "rejoin: blocked"
 #define REMOVED "rejoin: unblocked"
 #define BY_HAND "'sudo nft delete " TABLE "'"
 
@@ -83,11 +84,16 @@ char *firewall_block(const struct command_node *node, enum command_template whic
 		    node->command->base.nodes.v[other->index].cut_off)
 			str_addf(&side, "%s%s", side.n ? ", " : "", process->address);
 	}
-	return format_call("", &(struct rules){.is_ipv6 = is_ipv6(node),
-					       .ports = ports.s,
-					       .peers = peers.s,
-					       .side = which == TEMPLATE_CUT ? side.s : NULL,
-					       .expiry_s = node->command->expiry_us / US_PER_S});
+	mem_auto char *call =
+		format_call("", &(struct rules){.is_ipv6 = is_ipv6(node),
+						.ports = ports.s,
+						.peers = peers.s,
+						.side = which == TEMPLATE_CUT ? side.s : NULL,
+						.expiry_s = node->command->expiry_us / US_PER_S});
+
+	/* A kill follows, so the exit code of the whole command does not tell whether this worked.
+	 */
+	return mem_printf("%s%s", call, which == TEMPLATE_VANISH ? " && echo " ADDED : "");
 }
 
 /* Its output shows whether the table was still there, and whether it is gone now. */
@@ -219,7 +225,7 @@ void firewall_note_result(struct command_node *node, const struct subprocess_res
 		node->block = (struct command_block){
 			.until_utc_us = clock_anchor_read().utc_us + node->command->expiry_us -
 					(clock_us() - result->issued_us),
-			.is_certain = subprocess_worked(result)};
+			.is_certain = subprocess_worked(result) || has_line(&result->out, ADDED)};
 }
 
 char *firewall_describe_leftover(const struct command_node *node)
