@@ -97,6 +97,8 @@ n_done() { grep -c "$1" application.log; }
     [ "$(addresses)" != "$before" ]
     in_namespace rejoin run drill.yml "${options[@]}" --set trials=3 --resume
     [ "$(sql drill.sqlite "SELECT group_concat(outcome) FROM trial")" = recovered,recovered,recovered ]
+    # The engine's machine cannot resolve the containers' names, so the plan has their addresses in cluster.addresses.
+    [ "$(recorded_hosts drill.sqlite)" = "localhost es02 es03" ]
     [ "$(sql drill.sqlite "SELECT count(*) FROM v_metric WHERE metric = 'boot' AND hi_us IS NOT NULL")" -eq 3 ]
     [ "$(sql drill.sqlite "SELECT count(*) FROM incident WHERE kind IN ('left_worse', 'mark_left')")" -eq 0 ]
     # Each new index is red for a moment, which is no incident. But if the stop catches one before it has a replica, health

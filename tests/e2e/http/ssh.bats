@@ -47,15 +47,17 @@ teardown() {
 @test "a stop through ssh needs one login for each host" {
     local verb sets=(--set "cluster.command.via=[$SSH_OF_INIT, '{node}']")
     start_hosts
+    name_nodes
     service_plan stop
     for verb in stop start status; do
         sets+=(--set "cluster.command.$verb='sudo -n systemctl $verb elasticsearch@{node}'")
     done
-    rejoin run plan.yml --yes --db drill.sqlite "${sets[@]}"
+    "${WITH_NAMES[@]}" rejoin run plan.yml --yes --db drill.sqlite "${sets[@]}"
     [ "$(sql drill.sqlite "SELECT outcome FROM trial")" = recovered ]
     [ "$(sql drill.sqlite "$OPEN")" -eq 0 ]
     [ "$(sort logins | xargs)" = "n1 n2 n3" ]
     [ "$(wc -l < commands)" -gt 6 ]
+    nodes_were_named drill.sqlite
 }
 
 @test "a node that cannot boot fails the drill, although systemctl start fails with it" {

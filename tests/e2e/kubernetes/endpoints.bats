@@ -47,6 +47,9 @@ watch_is_up_to_date() { [[ $(tail -n 1 endpoints.log) == "$(endpoints)" ]]; }
 
     fetch_drills
     grep -q 'driver: kubernetes' e2e.yml
+    # The plan has no addresses, so libcurl asks the cluster's DNS for each pod until that pod is replaced.
+    [ "$(recorded_hosts e2e.sqlite)" = "es-0.es es-1.es es-2.es" ]
+    [ "$(grep -c 'addresses:' e2e.yml)" -eq 0 ]
     [ "$(sql e2e.sqlite "SELECT group_concat(outcome) FROM trial")" = recovered,recovered ]
     [ "$(sql e2e.sqlite "$OPEN")" -eq 0 ]
     [ "$(sql e2e.sqlite "SELECT count(DISTINCT trial_id) FROM log_event WHERE kind = 'applied'")" -eq 2 ]
