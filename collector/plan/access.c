@@ -100,6 +100,31 @@ struct http_options access_name_options(const struct access_options *options)
 				     .credentials = credential_options(&options->auth)};
 }
 
+void access_add_options(const struct plan_access *access, struct str *ret_text)
+{
+	const struct given all[] = {
+		{.option = "--ca", .value = access->ca_file},
+		{.option = "--cert", .value = access->cert_file},
+		{.option = "--key", .value = access->key_file},
+		{.option = "--server-name", .value = access->server_name},
+		{.option = "--user", .value = access->user},
+		{.option = "--password-env", .value = access->password_env},
+		{.option = "--password-file", .value = access->password_file},
+		{.option = "--api-key-env", .value = access->api_key_env},
+		{.option = "--api-key-file", .value = access->api_key_file},
+		{.option = "--bearer-env", .value = access->bearer_env},
+		{.option = "--bearer-file", .value = access->bearer_file},
+	};
+
+	for (size_t i = 0; i < sizeof all / sizeof *all; i++) {
+		if (!all[i].value)
+			continue;
+		str_addf(ret_text, " %s ", all[i].option);
+		str_add_quoted(ret_text, all[i].value, strlen(all[i].value));
+	}
+	str_add(ret_text, access->insecure ? " --insecure" : "");
+}
+
 static void replace_text(char **text, const char *value)
 {
 	free(*text);

@@ -7,6 +7,7 @@
 
 #include "collector/plan/plan.h"
 #include "lib/cli/access.h"
+#include "lib/str.h"
 
 /* Adds to ret_sets what the options mean, as values of --set. In this way they become a part of the
  * plan that init writes or run records. ERR_USAGE if a value cannot stand in a plan. */
@@ -15,6 +16,9 @@ int access_make_sets(const struct access_options *options, plan_texts *ret_sets,
 /* Returns the names of the given options. Messages use them, since the user has not seen the keys.
  */
 struct http_options access_name_options(const struct access_options *options);
+
+/* Adds the options that reach the cluster as the plan does, each after a space. */
+void access_add_options(const struct plan_access *access, struct str *ret_text);
 
 /* Makes a plan that was read from a recording use the options. Its json stays as it was recorded.
  */

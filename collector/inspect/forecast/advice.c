@@ -76,6 +76,7 @@ static void add_line(struct forecast_advice *advice, enum deployment deployment,
 		line = textf("- %s=%s", name, value);
 	else
 		line = textf("- {name: %s, value: \"%s\"}", name, value);
+	keep_push(&advice->settings, textf("%s to %s", name, value));
 	keep_push(&advice->lines, textf("%s%s", deployments[deployment].key ? "  " : "", line));
 }
 
@@ -127,7 +128,8 @@ bool advice_find(const struct forecast_cluster *cluster, const struct scope *nod
 	    place_image_variables(nodes) == VARIABLES_IGNORED)
 		deployment = DEPLOYMENT_UNKNOWN;
 	ret_advice->is_for_environment = deployments[deployment].is_environment;
-	ret_advice->deed = textf("set this in %s", place_of(nodes, deployment, product));
+	ret_advice->is_for_own_file = !deployments[deployment].place;
+	ret_advice->place = place_of(nodes, deployment, product);
 	if (deployments[deployment].key)
 		keep_push(&ret_advice->lines, textf("%s:", deployments[deployment].key));
 	if (lacks.keep_alive)

@@ -6,8 +6,10 @@
 
 struct forecast_advice {
 	struct model_range downtime; /* of MODEL_SILENCE, once it is followed */
-	const char *deed;	     /* "add this to elasticsearch.yml on every node" */
 	texts lines;		     /* only what some node lacks */
+	texts settings;		     /* the same in words: "transport.tcp.keep_idle to 2" */
+	const char *place;	     /* "elasticsearch.yml on every node, then restart them ..." */
+	bool is_for_own_file;	     /* The server reads that file, so a restart is enough. */
 	bool is_for_environment;     /* The lines are environment variables. */
 };
 

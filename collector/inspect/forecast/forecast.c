@@ -1,5 +1,4 @@
 #include "collector/inspect/forecast/forecast.h"
-#include "collector/inspect/forecast/advice.h"
 #include "collector/inspect/forecast/scan.h"
 #include "collector/inspect/forecast/topology.h"
 #include "lib/clock.h"
@@ -259,7 +258,7 @@ static struct model_range downtime_of(const struct forecast *forecast, enum mode
 	if (loss == MODEL_STOP && is_state_tested(forecast))
 		range.most_us += state_cost_delay_us(&forecast->options->state);
 	if (loss == MODEL_DISK && keeps_master_with_hung_disk(forecast))
-		range.most_us = INT64_MAX;
+		range.least_us = range.most_us = INT64_MAX;
 	return range;
 }
 
@@ -299,24 +298,38 @@ static bool does_only_silence_miss_rto(const struct forecast *forecast)
 	return downtime_of(forecast, MODEL_SILENCE).most_us > drill->rto_us;
 }
 
-static void say_brief(const struct forecast *forecast)
+static const char *would_or_could(const struct forecast *forecast, enum model_loss loss)
+{
+	return downtime_of(forecast, loss).least_us > forecast->options->drill->rto_us ? "would"
+										       : "could";
+}
+
+static bool may_miss_rto(const struct forecast *forecast, enum model_loss loss)
 {
 	const struct forecast_drill *drill = forecast->options->drill;
 
-	if (!model_has_successor(&forecast->model)) {
-		say(forecast,
-		    "no node can take over, so the cluster is down until the master is back");
-		return;
-	}
-	say_times_of_drill(forecast);
-	if (!does_only_silence_miss_rto(forecast))
-		return;
+	if (!drill->rto_us || !(drill->judged_losses & 1U << loss))
+		return false;
+	return downtime_of(forecast, loss).most_us > drill->rto_us;
+}
 
-	bool is_certain = downtime_of(forecast, MODEL_SILENCE).least_us > drill->rto_us;
+static void say_misses_of_rto(const struct forecast *forecast)
+{
+	static const char *const events[N_MODEL_LOSSES] = {
+		[MODEL_STOP] = "the master is stopped",
+		[MODEL_SILENCE] = "the master's machine dies or its network fails",
+		[MODEL_HANG] = "the master hangs",
+		[MODEL_DISK] = "the master's disk hangs"};
+	const struct forecast_drill *drill = forecast->options->drill;
 
-	say(forecast, "a dead machine %s miss the RTO, but this plan does not test that%s",
-	    is_certain ? "would" : "could",
-	    drill->how_to_vanish ? textf("; %s", drill->how_to_vanish) : "");
+	for (enum model_loss loss = 0; loss < N_MODEL_LOSSES; loss++)
+		if (may_miss_rto(forecast, loss))
+			say(forecast, "this drill %s miss the RTO when %s",
+			    would_or_could(forecast, loss), events[loss]);
+	if (does_only_silence_miss_rto(forecast))
+		say(forecast, "a dead machine %s miss the RTO, but this plan does not test that%s",
+		    would_or_could(forecast, MODEL_SILENCE),
+		    drill->how_to_vanish ? textf("; %s", drill->how_to_vanish) : "");
 }
 
 static void say_times(const struct forecast *forecast)
@@ -478,31 +491,81 @@ static bool relies_on_unknown_image(const groups *masters, const struct forecast
 	return false;
 }
 
-static void say_advice(const struct forecast *forecast)
+static bool find_advice(const struct forecast *forecast, struct forecast_advice *ret_advice)
 {
-	const groups *masters = &forecast->topology->masters;
-	const struct forecast_group *first = masters->v[0];
-	struct forecast_advice advice;
-	bool has_advice = advice_find(&forecast->model, first->scope, first->deployment,
-				      forecast->product, &advice);
+	const struct forecast_group *first = forecast->topology->masters.v[0];
 
-	if (relies_on_unknown_image(masters, &advice))
-		say(forecast, "assumed: the image passes environment variables to the server as "
-			      "settings, as the official images do");
-	if (!has_advice)
-		return;
+	return advice_find(&forecast->model, first->scope, first->deployment, forecast->product,
+			   ret_advice);
+}
+
+/* Returns "10 to 16 s", and says if that is not enough for a drill. */
+static const char *phrase_advised_time(const struct forecast *forecast,
+				       const struct forecast_advice *advice)
+{
+	const struct forecast_drill *drill = forecast->options->drill;
+	const char *range = phrase_range(advice->downtime);
+
+	if (!drill || advice->downtime.most_us <= drill->rto_us)
+		return range;
+	return textf("%s (which %s still miss the RTO)", range,
+		     advice->downtime.least_us > drill->rto_us ? "would" : "could");
+}
+
+static void say_keep_alives(const struct forecast *forecast, const struct forecast_advice *advice)
+{
 	say(forecast,
 	    "advice: TCP keep-alives would cut the failover time after a machine or network "
 	    "failure to %s, unless there is a proxy between the nodes",
-	    phrase_range(advice.downtime));
+	    phrase_advised_time(forecast, advice));
 	say(forecast, "  they also apply to remote cluster connections, so a network outage of "
 		      "that length would interrupt cross-cluster search and replication");
-	say(forecast, "  %s:", advice.deed);
-	for (size_t i = 0; i < advice.lines.n; i++)
-		say(forecast, "    %s", advice.lines.v[i]);
+	say(forecast, "  set this in %s:", advice->place);
+	for (size_t i = 0; i < advice->lines.n; i++)
+		say(forecast, "    %s", advice->lines.v[i]);
+}
+
+static void say_advice(const struct forecast *forecast)
+{
+	struct forecast_advice advice;
+	bool has_advice = find_advice(forecast, &advice);
+
+	if (relies_on_unknown_image(&forecast->topology->masters, &advice))
+		say(forecast, "assumed: the image passes environment variables to the server as "
+			      "settings, as the official images do");
+	if (has_advice)
+		say_keep_alives(forecast, &advice);
+}
+
+/* Keep-alives only help if the master's kernel is silent, so no other loss gets them. */
+static void advise_drill(const struct forecast *forecast)
+{
+	struct forecast_cure *cure = forecast->options->drill->ret_cure;
+
+	if (!may_miss_rto(forecast, MODEL_SILENCE) || !find_advice(forecast, &cure->advice))
+		return;
+	say_keep_alives(forecast, &cure->advice);
+	cure->text =
+		textf("TCP keep-alives should cut the failover time after a machine or network "
+		      "failure to %s, unless there is a proxy between the nodes. They also "
+		      "apply to remote cluster connections. Set %s in %s.",
+		      phrase_advised_time(forecast, &cure->advice),
+		      topology_join(&cure->advice.settings), cure->advice.place);
 }
 
 /* ---- the whole ------------------------------------------------------------------------------- */
+
+static void say_brief(const struct forecast *forecast)
+{
+	if (!model_has_successor(&forecast->model)) {
+		say(forecast,
+		    "no node can take over, so the cluster is down until the master is back");
+		return;
+	}
+	say_times_of_drill(forecast);
+	say_misses_of_rto(forecast);
+	advise_drill(forecast);
+}
 
 static int forecast_one_cluster(struct forecast *forecast, struct err *err)
 {

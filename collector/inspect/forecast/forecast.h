@@ -17,6 +17,7 @@
 #ifndef REJOIN_COLLECTOR_INSPECT_FORECAST_FORECAST_H
 #define REJOIN_COLLECTOR_INSPECT_FORECAST_FORECAST_H
 
+#include "collector/inspect/forecast/advice.h"
 #include "collector/inspect/forecast/model.h"
 #include "collector/inspect/forecast/scope.h"
 #include "collector/inspect/forecast/state_cost.h"
@@ -25,11 +26,19 @@
 #define FORECAST_HEAD                                                                              \
 	"typical failover time if the master fails (individual failovers can take longer)"
 
+/* What would shorten the failover of a drill that silences the master and misses its RTO. */
+struct forecast_cure {
+	const char *text; /* whole sentences for reports; NULL: there is no such advice */
+	struct forecast_advice advice;
+};
+
 /* What a drill is going to do. */
 struct forecast_drill {
 	unsigned losses; /* bits 1U << enum model_loss, for each fault that may hit the master */
-	int64_t rto_us;	 /* 0: none */
+	unsigned judged_losses;	   /* those that last longer than the RTO, and leave a quorum */
+	int64_t rto_us;		   /* 0: none */
 	const char *how_to_vanish; /* how to drill a dead machine; NULL: there is no way */
+	struct forecast_cure *ret_cure; /* is set if the forecast exceeds the RTO, and has advice */
 };
 
 /* What is known besides the settings. It overrides them. */

@@ -75,7 +75,7 @@ COMMANDS=('--set=cluster.command.'{pause,resume,cut,mend,freeze,thaw}'=[echo]')
     sums_up "$STOP, 92 to 100 s if it hangs, $DIES" "${COMMANDS[@]}" --set 'factors.fault=[stop, pause]'
     sums_up "failover takes 92 to 100 s if the master's machine dies or its network fails" "${COMMANDS[@]}" --set factors.fault=partition
     sums_up "failover takes 92 to 100 s if the master's machine dies
-  downtime if the master's disk hangs: until the disk recovers" "${COMMANDS[@]}" --set factors.fault=disk --set study.rto=80s
+  downtime if the master's disk hangs: until the disk recovers" "${COMMANDS[@]}" --set factors.fault=disk
 }
 
 @test "if only a dead machine would miss the RTO, one line says how to drill that" {
@@ -86,15 +86,38 @@ COMMANDS=('--set=cluster.command.'{pause,resume,cut,mend,freeze,thaw}'=[echo]')
     sums_up "$STOP, $DIES
   a dead machine would $UNTESTED; $init" --set study.rto=30s
     tail -n 1 out | diff verdict -
+    SECRET=only-for-this-test rejoin check "$sim/plan.yml" --connect --set study.rto=30s --user drill --password-env SECRET |
+        grep -F "init $(first_host) --user drill --password-env SECRET --set"
     sums_up "$STOP, $DIES
   a dead machine could $UNTESTED; to test it, add --set factors.fault=vanish" --set study.rto=95s --set 'cluster.command.vanish=[echo]'
 }
 
-@test "there is no such line if the RTO is kept, if the plan's own fault misses it, or if the master is spared" {
+@test "there is no such line if the RTO is kept, or if the master is spared" {
     sums_up "$STOP, $DIES" --set study.rto=100s
-    sums_up "$STOP, $DIES" --set study.rto=1s
-    sums_up "$STOP, 92 to 100 s if it hangs, $DIES" "${COMMANDS[@]}" --set 'factors.fault=[stop, pause]' --set study.rto=30s
     sums_up "$STOP, $DIES" --set study.rto=30s --set factors.target=non_master
+}
+
+@test "if the plan's own fault would miss the RTO, check says so, and advises keep-alives only for a silent master" {
+    local silent="failover takes 92 to 100 s if the master's machine dies or its network fails"
+    local partition=("${COMMANDS[@]}" --set factors.fault=partition --set study.rto=30s)
+    sums_up "$silent
+  this drill would miss the RTO when the master's machine dies or its network fails
+  advice: TCP keep-alives would cut the failover time after a machine or network failure to 10 to 16 s, unless there is a proxy between the nodes
+    they also apply to remote cluster connections, so a network outage of that length would interrupt cross-cluster search and replication
+    set this in elasticsearch.yml on every node, then restart them one by one:
+      transport.tcp.keep_idle: 2
+      transport.tcp.keep_interval: 2
+      transport.tcp.keep_count: 5" "${partition[@]}"
+    sums_up "$silent" "${partition[@]}" --set factors.for=20s
+    sums_up "$silent" "${partition[@]}" --set study.rto=2m
+    rejoin check "$sim/plan.yml" --connect "${partition[@]}" --set study.rto=5s | grep -F '16 s (which would still miss the RTO)'
+    sums_up "$STOP, $DIES
+  this drill could miss the RTO when the master is stopped" --set study.rto=1s
+    sums_up "$STOP, 92 to 100 s if it hangs, $DIES
+  this drill would miss the RTO when the master hangs" "${COMMANDS[@]}" --set 'factors.fault=[stop, pause]' --set study.rto=30s
+    sums_up "failover takes 92 to 100 s if the master's machine dies
+  downtime if the master's disk hangs: until the disk recovers
+  this drill would miss the RTO when the master's disk hangs" "${COMMANDS[@]}" --set factors.fault=disk --set study.rto=80s
 }
 
 @test "each node is asked for its own settings" {
