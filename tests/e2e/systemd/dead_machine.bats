@@ -23,12 +23,16 @@ teardown() { [[ -n $LAB_WHY ]] || check_or_keep_recordings; }
 # guide VERB: prints the guide's command
 guide() { sed -n '/^## Drill a dead machine/,/^## /p' "$E2E/../../docs/drill.md" | grep "^rejoin $1 "; }
 
-# suggested VERB: prints the command with which a line of $output ends
-suggested() { grep -o "rejoin $1 .*" <<< "$output" | tail -n 1 | grep .; }
+# suggested REGEX: prints the command at the end of the line of $output that begins like this
+suggested() { grep -oP "^$1 \Krejoin .*" <<< "$output"; }
+
+# Prints the lines for elasticsearch.yml that $output advises.
+advised_settings() { grep -oP '^ +\K[a-z_]+(\.[a-z_]+)+: \S+$' <<< "$output"; }
 
 # enter STATUS COMMAND: the operator's shell runs the command, which must exit with this status. Sets $output.
 enter() {
     echo "\$ $2"
+    [ -n "$2" ]
     run ops bash -c "$2" < /dev/null
     echo "$output"
     [ "$status" -eq "$1" ]
@@ -60,16 +64,34 @@ is_proper_drill() {
     diff "$BATS_TEST_TMPDIR"/{before,after}
 }
 
-@test "the guide's dead machine misses the RTO with default settings" {
+@test "the guide's dead machine misses the RTO, and passes after the steps that rejoin prints" {
+    local host settings restart repeat
     # On a busy machine, a node's start and a TLS handshake can take longer than the default limits.
     local options='--yes --set limits.rejoin=10m --set limits.gate=5m --set poll.timeout=10s'
     state_of_lab > "$BATS_TEST_TMPDIR/before"
     run ! ops ssh es1 sudo -n true
 
     enter 3 "$(guide init)"
-    enter 0 "$(suggested init)"
+    enter 0 "$(suggested ' +')"
     enter 0 "$(guide check)"
+    settings=$(advised_settings)
+
     enter 1 "$(guide run) --set trials=1 $options"
     [[ $output == *Failed:* ]]
+    [ "$(advised_settings)" = "$settings" ]
+    restart=$(suggested 'To restart .*?')
+    repeat=$(suggested 'To repeat .*?')
     is_proper_drill machine.sqlite
+
+    for host in "${HOSTS[@]}"; do on "$host" tee -a /etc/elasticsearch/elasticsearch.yml <<< "$settings"; done
+    enter 0 "$restart"
+    is_proper_drill "${restart##* }"
+    [ "$(sql "${restart##* }" "SELECT victim FROM v_trial ORDER BY victim" | xargs)" = "${HOSTS[*]}" ]
+
+    enter 0 "$(guide check)"
+    [ -z "$(advised_settings)" ]
+    enter 0 "$repeat"
+    [[ $output == *Passed:* ]]
+    is_proper_drill "${repeat##* }"
+    [ "$(sql "${repeat##* }" "SELECT fault FROM v_trial")" = vanish ]
 }
