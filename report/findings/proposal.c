@@ -67,9 +67,9 @@ static const char *file_of(const struct recording *recording, const struct model
 	return study && study->path ? study->path : recording->path;
 }
 
-bool proposal_has_old_plan(const struct model *model)
+bool proposal_is_too_old(const struct model *model)
 {
-	return model->studies.n == 1 && model->studies.v[0].plan_schema < FIRST_SCHEMA_WITH_VERDICT;
+	return model->studies.n == 1 && model->studies.v[0].is_too_old_to_resume;
 }
 
 const char *proposal_resume(const struct recording *recording, size_t study, size_t n_trials)

@@ -8,8 +8,8 @@
 const char *proposal_path(const struct recording *recording);
 /* The same for a command that takes only the file of this study. */
 const char *proposal_file(const struct recording *recording, size_t study);
-/* True of a single drill that --resume refuses, because its plan has an older schema. */
-bool proposal_has_old_plan(const struct model *model);
+/* True of a single drill that --resume refuses, because an old version began it. */
+bool proposal_is_too_old(const struct model *model);
 /* Returns the command that goes on with a study in this file, wherever it was recorded. n_trials:
  * how many trials of each set-up it has then; 0: as many as are planned. */
 const char *proposal_resume(const struct recording *recording, size_t study, size_t n_trials);

@@ -1,4 +1,10 @@
 #include "schema/store/resumable.h"
+#include "schema/types/version.h"
+
+bool resumable_version(int64_t first_version)
+{
+	return first_version >= version_number(RESUMABLE_SINCE);
+}
 
 const char *resumable_condition(struct store *store, int64_t study_id)
 {

@@ -9,6 +9,11 @@
 
 #include "schema/store/store.h"
 
+/* A drill that was begun by an earlier version than this one is only healed. */
+#define RESUMABLE_SINCE "2.1.0"
+/* first_version is the version_number of the oldest rejoin that has run the drill. */
+bool resumable_version(int64_t first_version);
+
 /* Returns what the user must be told along with the advice to resume, as a clause that begins with
  * "if". NULL: --resume needs no condition. */
 const char *resumable_condition(struct store *store, int64_t study_id);

@@ -60,6 +60,7 @@ def arguments(words=None):
     p.add_argument("--odd-names", action="store_true")
     p.add_argument("--long-names", action="store_true", help="of nodes: more than 100 characters")
     p.add_argument("--state", choices=STATES, help="what became of the drill")
+    p.add_argument("--version", default="0.1.0", help="of rejoin; reports advise --resume only since 2.1.0")
     p.add_argument("--seed", type=int, default=42)
     return p.parse_args(words)
 
@@ -104,7 +105,7 @@ class Drill:
         self.session = self.add(
             "session",
             study_id=study,
-            tool_version="0.1.0",
+            tool_version=a.version,
             command_line='["rejoin","run","three-four-five.yml"]',
             libraries='{"sqlite":"3.40.1","curl":"7.88.1"}',
             host="bench-1",

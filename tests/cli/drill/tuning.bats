@@ -68,24 +68,20 @@ refuses() {
     refuses "$THROTTLE (200mb; 40mb)" rejoin summary both.sqlite --pool
 }
 
-@test "OpenSearch's default delay is recorded, and a drill that began without reading it can be resumed" {
+@test "OpenSearch's default delay is recorded, and --resume notices if it has changed" {
     local default=cluster.routing.allocation.unassigned.node_left.delayed_timeout
     sim_start "$BATS_TEST_TMPDIR/sim"
     cluster_has "\"$default\": \"4h\"" shop= logs=5m
     drill new.sqlite
     [ "$(value new.sqlite $DELAY)" = '5m, 4h|index' ]
-    cp new.sqlite old.sqlite
-    sqlite3 old.sqlite "UPDATE effective_setting SET value = '1m, 5m' WHERE name = '$DELAY'; UPDATE session SET tool_version = '2.0.0'"
-    python3 "$BATS_TEST_DIRNAME/../../seal/reseal.py" old.sqlite
-    drill old.sqlite --resume --set trials=2
 
     cluster_has "\"$default\": \"4h\"" shop=1m logs=5m
     refuses "$DELAY is 1m, 5m" drill new.sqlite --resume --set trials=2
     cluster_has "\"$default\": \"1h\"" shop= logs=5m
-    refuses "$default is 1h" drill old.sqlite --resume --set trials=3
+    refuses "$default is 1h" drill new.sqlite --resume --set trials=2
 }
 
-@test "what an older study has not recorded is no difference, is not the same, and is not added later" {
+@test "what a study has not recorded is no difference, is not the same, and is not added later" {
     sim_start "$BATS_TEST_TMPDIR/sim"
     cluster_has "\"$THROTTLE\": \"200mb\"" shop=0
     drill new.sqlite

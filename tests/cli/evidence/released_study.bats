@@ -6,6 +6,7 @@ load ../common/namespace.bash
 
 LEADER=cluster.fault_detection.leader_check.timeout
 FOLLOWER=cluster.fault_detection.follower_check.timeout
+TOO_OLD='cannot resume a drill that was begun before rejoin 2.1.0; start a new drill with another --db'
 
 setup() {
     namespace_start || skip "needs a network namespace"
@@ -37,7 +38,7 @@ resume() {
     [[ $output == *"$2"* ]]
 }
 
-@test "a killed study of two settings that end alike is healed and resumed, and only its reports shorten the names" {
+@test "a killed study of two settings that end alike is restored, and only its reports shorten the names" {
     take_over variant_labels
     echo "{\"$LEADER\": \"10s\", \"$FOLLOWER\": \"10s\"}" > sim/defaults
     # It was killed after its first trial, so the cluster has its first variant and its lock.
@@ -46,10 +47,9 @@ resume() {
     in_namespace rejoin heal s.sqlite --yes
     [ "$(settings | jq -c .persistent)" = '{}' ]
 
-    touch resumed # Without this file, hooks.after_trial kills rejoin again.
-    in_namespace rejoin run study.yml --yes --db s.sqlite --resume
+    resume 2 "$TOO_OLD"
     [ "$(settings | jq -c .persistent)" = '{}' ]
-    [ "$(sqlite3 s.sqlite "SELECT count(DISTINCT cluster) FROM v_trial WHERE cluster LIKE '$FOLLOWER _s, $LEADER _s'")" -eq 4 ]
+    [ "$(sqlite3 s.sqlite "SELECT count(DISTINCT cluster) FROM arm WHERE cluster LIKE '$FOLLOWER _s, $LEADER _s'")" -eq 4 ]
     run rejoin verify s.sqlite
     echo "$output"
     [ "$status" -eq 0 ]
@@ -70,21 +70,18 @@ change_plan() { jq "$1" study.yml > new.yml && mv new.yml study.yml; }
 
     hash=$(sqlite3 s.sqlite 'SELECT hex(head) FROM study_seal')
     change_plan '.factors.for = .factors.pause | del(.factors.pause)'
-    resume 2 'factors.pause beside another fault; finish it with rejoin 1.11.0'
+    resume 2 "$TOO_OLD"
     rejoin verify s.sqlite --head "$hash"
     [ "$(sqlite3 s.sqlite 'SELECT hex(head) FROM study_seal')" = "$hash" ]
 }
 
-@test "an unfinished drill of 1.11.0 resumes once its plan and options follow each refusal" {
+@test "an unfinished drill of 1.11.0 is healed, and no plan resumes it" {
     take_over schema_4.paused
     touch sim/paused-n2
-    resume 2 'factors.pause: unknown key'
-    change_plan '.factors.for = .factors.pause | del(.factors.pause)'
-    resume 2 "'lost_writes=0' needs probe.write; add that, or remove the requirement"
-    change_plan '.study.require = ["failed=0"]'
+    change_plan '.factors.for = .factors.pause | del(.factors.pause) | .study.require = ["failed=0"]'
     in_namespace rejoin heal s.sqlite --yes
-    resume 2 'add --set poll.fast=50ms, or '
-    resume 0 'recorded 1 trial' --set poll.fast=50ms
+    [ ! -e sim/paused-n2 ]
+    resume 2 "$TOO_OLD"
+    resume 2 "$TOO_OLD" --set poll.fast=50ms
     rejoin verify s.sqlite
-    [ "$(sqlite3 s.sqlite "SELECT count(*) FROM trial WHERE outcome = 'recovered'")" -eq 2 ]
 }

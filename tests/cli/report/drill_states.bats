@@ -12,7 +12,7 @@ setup() {
     cd "$BATS_TEST_TMPDIR" || return 1
 }
 
-drill() { python3 "$cli/common/make-drill.py" "$1" --sizes 3 --nodes 3 --warmup 0 "${@:2}"; }
+drill() { python3 "$cli/common/make-drill.py" "$1" --sizes 3 --nodes 3 --warmup 0 --version 2.1.0 "${@:2}"; }
 
 # says COMMAND...: as a transcript has it
 says() {
@@ -66,12 +66,12 @@ as_expected() {
 }
 
 @test "killed with a node down" {
-    drill drill.sqlite --trials 6 --state killed
+    drill drill.sqlite --trials 6 --state killed --version 0.1.0 # which had no interim seal
     as_expected killed
 }
 
 @test "ended by a full disk" {
-    drill drill.sqlite --trials 6 --state full-disk
+    drill drill.sqlite --trials 6 --state full-disk --version 0.1.0
     as_expected full-disk killed
 }
 

@@ -16,7 +16,7 @@ UPGRADED = {"timeout": "31s", "sql": "UPDATE cluster SET version = '8.19.1'"}
 WEEK_HOURS = 7 * 24
 # Makes a synthetic drill look like one of a current plan, which measures the failover time.
 WITH_FAILOVER = """
-    UPDATE session SET tool_version = '1.8.0';
+    UPDATE session SET tool_version = '2.1.0';
     UPDATE study SET plan_json = json_set(plan_json, '$.schema', 4, '$.probe.usable', json('true'));
     INSERT INTO metric (trial_id, metric, origin, observer, lo_us, hi_us, censored)
     SELECT trial_id, 'usable', origin, observer, lo_us + 100000, hi_us + 100000, censored
