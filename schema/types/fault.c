@@ -9,7 +9,7 @@ const struct action_row action_rows[N_ACTIONS] = {
 	[ACTION_KILL]    = {"kill",    STEP_ENDS,     ACTION_START,   START_IT, "stopped"},
 	[ACTION_PAUSE]   = {"pause",   STEP_SILENCES, ACTION_RESUME,  "resume it manually", "paused"},
 	[ACTION_CUT]     = {"cut",     STEP_SILENCES, ACTION_MEND,    "remove the network partition manually", "cut off from the others"},
-	[ACTION_VANISH]  = {"vanish",  STEP_ENDS,     ACTION_START,   START_IT, "powered off"},
+	[ACTION_VANISH]  = {"vanish",  STEP_ENDS,     ACTION_START,   START_IT, "down"},
 	[ACTION_FREEZE]  = {"freeze",  STEP_SILENCES, ACTION_THAW,    "unfreeze its file system manually: fsfreeze -u FOLDER", "without its disk"},
 	[ACTION_EXCLUDE] = {"exclude", STEP_VOTE,     ACTION_INCLUDE, "clear it manually with DELETE /_cluster/voting_config_exclusions?wait_for_removal=false", "without a vote"},
 	[ACTION_NOOP]    = {"noop",    STEP_NOTHING,  ACTION_NOOP,    NULL, NULL},
@@ -35,7 +35,7 @@ const struct action_row action_rows[N_ACTIONS] = {
 	ROW(FAULT_KILL,      "kill",      ACTION_KILL,  "killed", "killed", "started again") \
 	ROW(FAULT_PAUSE,     "pause",     ACTION_PAUSE, "paused", "paused", "resumed") \
 	ROW(FAULT_PARTITION, "partition", ACTION_CUT,   "cut off", "cut off", "reconnected") \
-	ROW(FAULT_VANISH,    "vanish",    ACTION_VANISH, "powered off", "powered off", "started again") \
+	ROW(FAULT_VANISH,    "vanish",    ACTION_VANISH, "silenced to simulate a dead machine", "silenced", "started again") \
 	ROW(FAULT_DISK,      "disk",      ACTION_FREEZE, "blocked by a frozen disk", "disk frozen", "unblocked") \
 	ROW(FAULT_HANDOVER,  "handover",  ACTION_STOP,  "stopped after a handover", "handed over", "started again") \
 	ROW(FAULT_NOOP,      "noop",      ACTION_NOOP,  NULL, NULL, NULL) \
