@@ -380,8 +380,7 @@ static bool run_overridden(struct subprocess *call, const char *name, int node)
 	if (node != NO_NODE && !is_any_of(name, "status", "logs"))
 		world_note(note, node);
 	if (str_same(how, "blocks and fails"))
-		sim->world.nodes[node].is_cut =
-			firewall_run(call->firewall, node, &call->result.out);
+		act_on_node(call, "cut", node);
 	if (str_starts(how, "leaves the process"))
 		sim->world.hosts[node].is_stuck = true;
 	if ((str_starts(how, "works and") || str_starts(how, "leaves the process")) &&

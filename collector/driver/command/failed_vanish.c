@@ -4,12 +4,14 @@
 
 /* A killed JVM needs seconds to free a large heap. */
 static constexpr int64_t LIMIT_US = 15 * US_PER_S;
+static constexpr int64_t EXIT_US = 2 * US_PER_S; /* An earlier call proves no survival. */
 static constexpr int64_t TICK_US = 250 * US_PER_MS;
 
 struct failed_vanish {
 	struct subprocess *call;
-	char *old_pid;	 /* the first that status has printed; NULL: none */
-	int n_seen_gone; /* by the last calls of status, in a row */
+	char *old_pid;	   /* the first that status has printed; NULL: none */
+	int n_seen_gone;   /* by the last calls of status, in a row */
+	bool has_survived; /* The last call of status has shown the old process. */
 
 	char *error; /* of the command; NULL while it runs */
 	failed_vanish_fn *fn;
@@ -35,13 +37,16 @@ void failed_vanish_end(struct command_node *node)
 static void conclude(struct command_node *node, const char *obstacle)
 {
 	failed_vanish_fn *fn = node->failed_vanish->fn;
+	/* The command has exited, so nothing is left that could end a process which has survived.
+	 */
+	bool may_come = obstacle && !node->failed_vanish->has_survived;
 	const char *original = node->failed_vanish->error;
 	mem_auto char *error = obstacle ? mem_printf("%s; %s", original, obstacle) : nullptr;
 
 	if (!obstacle)
 		node->command->base.nodes.v[node->index].kill_error = mem_strdup(original);
 	failed_vanish_end(node);
-	fn(node, error);
+	fn(node, error, may_come);
 }
 
 /* ---- the stop -------------------------------------------------------------------------------- */
@@ -97,6 +102,8 @@ static void on_status(void *arg, struct subprocess_result *result)
 	bool is_gone =
 		status == STATUS_ENDED || (node->pid && !str_same(node->pid, vanish->old_pid));
 
+	vanish->has_survived = status == STATUS_RUNS && !is_gone &&
+			       result->issued_us >= vanish->failed_us + EXIT_US;
 	vanish->n_seen_gone = is_gone ? vanish->n_seen_gone + 1 : 0;
 	/* One result is not enough, because a status command that cannot ask may look like one that
 	 * finds no process. */
@@ -128,7 +135,10 @@ static void on_tick(void *arg)
 	const struct driver *driver = &node->command->base;
 
 	if (clock_us() - vanish->failed_us >= limit_us(driver)) {
-		conclude(node, "the status command did not show that the process is gone");
+		conclude(node,
+			 vanish->has_survived
+				 ? "its process is still running"
+				 : "the status command did not show that the process is gone");
 		return;
 	}
 	loop_timer_set(driver->loop, &vanish->timer, clock_us() + TICK_US);

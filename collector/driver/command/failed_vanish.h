@@ -14,8 +14,8 @@
  * supervisor may replace the process before anybody can see it gone. */
 void failed_vanish_prepare(struct command_node *node);
 
-/* Gets the result. error is NULL if the fault has worked. */
-typedef void failed_vanish_fn(struct command_node *node, const char *error);
+/* Gets the result. error is NULL if the fault has worked. may_come is as in struct driver_event. */
+typedef void failed_vanish_fn(struct command_node *node, const char *error, bool may_come);
 /* Call this if the command has failed on its host with this error, and has added the table. */
 void failed_vanish_examine(struct command_node *node, const char *error, failed_vanish_fn *fn);
 

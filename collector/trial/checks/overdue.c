@@ -14,6 +14,9 @@ static bool is_in_cluster(const struct trial *t, int node)
 
 	if (track_is_listed_anew(track, node))
 		return true;
+	/* After a fault that has failed halfway, the old process may have left and joined again. */
+	if (track_victims_back(track))
+		return true;
 	/* A node may also be a member of a cluster of its own. */
 	return track_is_member(track, node) && !track_is_lost(track, node);
 }
