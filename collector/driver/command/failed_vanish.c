@@ -5,6 +5,7 @@
 /* A killed JVM needs seconds to free a large heap. */
 static constexpr int64_t LIMIT_US = 15 * US_PER_S;
 static constexpr int64_t EXIT_US = 2 * US_PER_S; /* An earlier call proves no survival. */
+static constexpr int64_t MAX_PAUSE_US = 3 * US_PER_S;
 static constexpr int64_t TICK_US = 250 * US_PER_MS;
 
 struct failed_vanish {
@@ -37,8 +38,7 @@ void failed_vanish_end(struct command_node *node)
 static void conclude(struct command_node *node, const char *obstacle)
 {
 	failed_vanish_fn *fn = node->failed_vanish->fn;
-	/* The command has exited, so nothing is left that could end a process which has survived.
-	 */
+	/* The command has exited, so it can no longer end a process that has survived. */
 	bool may_come = obstacle && !node->failed_vanish->has_survived;
 	const char *original = node->failed_vanish->error;
 	mem_auto char *error = obstacle ? mem_printf("%s; %s", original, obstacle) : nullptr;
@@ -107,10 +107,14 @@ static void on_status(void *arg, struct subprocess_result *result)
 	vanish->n_seen_gone = is_gone ? vanish->n_seen_gone + 1 : 0;
 	/* One result is not enough, because a status command that cannot ask may look like one that
 	 * finds no process. */
-	if (vanish->n_seen_gone == 2)
+	if (vanish->n_seen_gone == 2) {
 		run_stop(node);
-	else /* Each call may be a login, and the start needs one too. */
-		vanish->next_look_us = is_gone ? 0 : 2 * clock_us() - vanish->failed_us;
+		return;
+	}
+	/* The pause doubles, because each call may be a login, and the start needs one too. */
+	int64_t pause_us = track_min(clock_us() - vanish->failed_us, MAX_PAUSE_US);
+
+	vanish->next_look_us = is_gone ? 0 : clock_us() + pause_us;
 }
 
 static void ask_status(struct command_node *node)
