@@ -65,6 +65,7 @@ static void on_stopped(void *arg, struct subprocess_result *result)
 	struct command_node *node = arg;
 
 	node->failed_vanish->call = nullptr;
+	command_note_login(node, result);
 	conclude_after_stop(node, subprocess_worked(result) ? nullptr : result->why.s);
 }
 
@@ -92,6 +93,7 @@ static void on_status(void *arg, struct subprocess_result *result)
 	enum command_status status = command_status_in_trial(result);
 
 	vanish->call = nullptr;
+	command_note_login(node, result);
 	free(node->pid);
 	node->pid = status == STATUS_RUNS ? command_find_pid(&result->out, true) : nullptr;
 	if (!vanish->old_pid)
