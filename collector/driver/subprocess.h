@@ -111,19 +111,8 @@ int subprocess_wait(struct loop *loop, struct subprocess_slot *slot, bool interr
 int subprocess_wait_for_read(struct loop *loop, struct subprocess_slot *slot, struct err *err);
 
 /* Starts a program and waits for it. spec needs no fn or arg. Call subprocess_result_done even
- * after a failure. This is inline so that the simulator, which replaces both calls at link time,
- * also sees them here. */
-static inline int subprocess_run(struct loop *loop, struct subprocess_spec spec, bool interruptible,
-				 struct subprocess_result *ret_result, struct err *err)
-{
-	struct subprocess_slot slot = {0};
-
-	spec.fn = subprocess_fill_slot;
-	spec.arg = &slot;
-	if (subprocess_begin(loop, &spec, &slot.call, err) == 0)
-		subprocess_wait(loop, &slot, interruptible, err);
-	*ret_result = slot.result;
-	return err->code;
-}
+ * after a failure. */
+int subprocess_run(struct loop *loop, struct subprocess_spec spec, bool interruptible,
+		   struct subprocess_result *ret_result, struct err *err);
 
 #endif

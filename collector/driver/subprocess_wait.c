@@ -36,3 +36,16 @@ int subprocess_wait_for_read(struct loop *loop, struct subprocess_slot *slot, st
 {
 	return slow_wait_for_read(loop, is_over, slot) ? 0 : abandon_slot(slot, err);
 }
+
+int subprocess_run(struct loop *loop, struct subprocess_spec spec, bool interruptible,
+		   struct subprocess_result *ret_result, struct err *err)
+{
+	struct subprocess_slot slot = {0};
+
+	spec.fn = subprocess_fill_slot;
+	spec.arg = &slot;
+	if (subprocess_begin(loop, &spec, &slot.call, err) == 0)
+		subprocess_wait(loop, &slot, interruptible, err);
+	*ret_result = slot.result;
+	return err->code;
+}

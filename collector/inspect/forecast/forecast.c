@@ -298,10 +298,10 @@ static bool does_only_silence_miss_rto(const struct forecast *forecast)
 	return downtime_of(forecast, MODEL_SILENCE).most_us > drill->rto_us;
 }
 
-static const char *would_or_could(const struct forecast *forecast, enum model_loss loss)
+/* For a range that reaches beyond the RTO. */
+static const char *would_or_could(const struct forecast_drill *drill, struct model_range range)
 {
-	return downtime_of(forecast, loss).least_us > forecast->options->drill->rto_us ? "would"
-										       : "could";
+	return range.least_us > drill->rto_us ? "would" : "could";
 }
 
 static bool may_miss_rto(const struct forecast *forecast, enum model_loss loss)
@@ -325,10 +325,10 @@ static void say_misses_of_rto(const struct forecast *forecast)
 	for (enum model_loss loss = 0; loss < N_MODEL_LOSSES; loss++)
 		if (may_miss_rto(forecast, loss))
 			say(forecast, "this drill %s miss the RTO when %s",
-			    would_or_could(forecast, loss), events[loss]);
+			    would_or_could(drill, downtime_of(forecast, loss)), events[loss]);
 	if (does_only_silence_miss_rto(forecast))
 		say(forecast, "a dead machine %s miss the RTO, but this plan does not test that%s",
-		    would_or_could(forecast, MODEL_SILENCE),
+		    would_or_could(drill, downtime_of(forecast, MODEL_SILENCE)),
 		    drill->how_to_vanish ? textf("; %s", drill->how_to_vanish) : "");
 }
 
@@ -509,7 +509,7 @@ static const char *phrase_advised_time(const struct forecast *forecast,
 	if (!drill || advice->downtime.most_us <= drill->rto_us)
 		return range;
 	return textf("%s (which %s still miss the RTO)", range,
-		     advice->downtime.least_us > drill->rto_us ? "would" : "could");
+		     would_or_could(drill, advice->downtime));
 }
 
 static void say_keep_alives(const struct forecast *forecast, const struct forecast_advice *advice)
