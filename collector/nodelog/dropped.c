@@ -35,9 +35,6 @@ char *dropped_describe(const struct dropped *dropped, enum dropped_reason reason
 	case DROPPED_LARGE_OBJECT:
 		return mem_printf("skipped a JSON object that is larger than %d MiB; " SPLIT_ADVICE,
 				  MAX_OBJECT_MIB);
-	case DROPPED_NO_MEMORY:
-		return mem_strdup(
-			"skipped a JSON object that does not fit into memory; " SPLIT_ADVICE);
 	case DROPPED_BROKEN_OBJECT:
 		return mem_strdup("a JSON object is truncated or invalid, so entries may be "
 				  "missing; export the log again");

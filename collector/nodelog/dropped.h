@@ -16,7 +16,6 @@
 enum dropped_reason {
 	DROPPED_LONG_LINE,
 	DROPPED_LARGE_OBJECT,
-	DROPPED_NO_MEMORY,
 	DROPPED_BROKEN_OBJECT, /* It is truncated, or is not valid JSON. */
 	DROPPED_LONG_ROW,
 	DROPPED_OPEN_QUOTE,

@@ -95,12 +95,17 @@ is_dropped() {
     warns cut.json 'a JSON object is truncated or invalid' 1
 }
 
-@test "an object that does not fit into memory is not called invalid" {
-    limited() { (ulimit -v 300000 && rejoin "$@"); }
-    limited logs a.log || skip "this build needs more address space"
-    { printf '{"other": ['; filler 4000000 | sed 's/x/{},/g'; echo "$(response 0)]}"; } > hits.json
-    run -3 limited logs hits.json
-    [[ $output == *"hits.json: skipped a JSON object that does not fit into memory$SPLIT" ]]
+@test "memory that runs out within an object is reported, wherever that happens" {
+    limited() { (ulimit -v "$1" && rejoin logs "$2"); }
+    limited 150000 a.log || skip "this build needs more address space"
+    { printf '{"other": ['; filler 4000000 | sed 's/x/{},/g'; echo "$(response 0)]}"; } > objects.json
+    echo "{\"other\": \"$(filler $((60 * MIB)))\"}" > string.json
+    for kilobytes in 150000 175000 200000; do
+        for file in objects.json string.json; do
+            run -3 limited "$kilobytes" "$file"
+            [ "$output" = 'rejoin: error: out of memory' ]
+        done
+    done
 }
 
 @test "a quote that is left open in a CSV file is reported, but not a long cell" {

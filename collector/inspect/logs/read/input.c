@@ -207,7 +207,8 @@ static void read_log(struct input *input, struct archive *file, const char *name
 	struct block block = {.bytes = mem_alloc(BLOCK_BYTES), .cap = BLOCK_BYTES};
 	struct past *past = input->past;
 	struct decode decode = {0};
-	struct scan scan;
+	/* It has 128 kB of tables, and a stack that cannot grow for lack of memory crashes. */
+	mem_auto struct scan *scan = mem_alloc(sizeof *scan);
 	mem_auto char *first_line = NULL, *shown = NULL;
 	size_t number = input->files.n;
 	bool is_log, has_more, has_dropped;
@@ -222,12 +223,12 @@ static void read_log(struct input *input, struct archive *file, const char *name
 		free(block.bytes);
 		return;
 	}
-	scan_begin(&scan, past, number, input->is_local);
-	scan.name = shown;
-	scan.node = past_name(past, node, node ? strlen(node) : 0);
-	scan.fallback_node = past_name(past, str_base_name(name), strlen(str_base_name(name)));
+	scan_begin(scan, past, number, input->is_local);
+	scan->name = shown;
+	scan->node = past_name(past, node, node ? strlen(node) : 0);
+	scan->fallback_node = past_name(past, str_base_name(name), strlen(str_base_name(name)));
 	while (has_more) {
-		scan_block(&scan, &block, false);
+		scan_block(scan, &block, false);
 		has_more = fill_block(file, &decode, &block, &input->n_bytes, &n);
 	}
 	if (n < 0)
@@ -235,18 +236,18 @@ static void read_log(struct input *input, struct archive *file, const char *name
 	/* There is room, because a full block was scanned. */
 	if (block.n && block.bytes[block.n - 1] != '\n')
 		block.bytes[block.n++] = '\n';
-	scan_block(&scan, &block, true);
+	scan_block(scan, &block, true);
 	free(block.bytes);
-	is_log = scan_end(&scan, &first_line);
-	has_dropped = note_dropped(input, &scan);
+	is_log = scan_end(scan, &first_line);
+	has_dropped = note_dropped(input, scan);
 	if (is_log) {
 		input->n_logs++;
 		return;
 	}
-	if (has_dropped && !scan.n_old)
+	if (has_dropped && !scan->n_old)
 		return;
-	add_other(input, shown, scan.n_old > 0, first_line);
-	note_if_unexpected(input, name, &scan);
+	add_other(input, shown, scan->n_old > 0, first_line);
+	note_if_unexpected(input, name, scan);
 }
 
 /* ---- files and folders ---- */
