@@ -13,17 +13,17 @@ void hook_watch_begin(struct hook_watch *watch, const struct session *s, int clu
 	watch->session = s;
 	observe_begin(observe, base_us);
 	observe_pace(observe, PACE_REJOIN);
-	red_watch_begin(&watch->red, observe, base_us);
+	red_monitor_begin(&watch->red, observe, base_us);
 }
 
 static bool is_decided(void *red)
 {
-	return !red_watch_is_undecided(red);
+	return !red_monitor_is_undecided(red);
 }
 
 char *hook_watch_end(struct hook_watch *watch, const char *key)
 {
-	struct red_watch *red = &watch->red;
+	struct red_monitor *red = &watch->red;
 	str_auto struct str detail = STR_INIT;
 
 	if (!watch->session)
@@ -31,13 +31,13 @@ char *hook_watch_end(struct hook_watch *watch, const char *key)
 	/* A hook need not wait for the node that it has restarted. */
 	if (!is_decided(red))
 		loop_wait(watch->session->loop, is_decided, red, clock_us() + DECISION_US, true);
-	red_watch_end(red);
-	red_watch_describe(red, key, &detail);
+	red_monitor_end(red);
+	red_monitor_describe(red, key, &detail);
 	if (red->is_unplanned)
 		str_add(&detail,
 			"; make the hook wait for green health after each restart, or list "
 			"the indices in may_turn_red");
-	red_watch_done(red);
+	red_monitor_done(red);
 	observe_end(red->observe);
 	observe_free(red->observe);
 	if (detail.n)

@@ -3,13 +3,13 @@
 #ifndef REJOIN_COLLECTOR_CLUSTER_HOOK_WATCH_H
 #define REJOIN_COLLECTOR_CLUSTER_HOOK_WATCH_H
 
-#include "collector/cluster/red_watch.h"
+#include "collector/cluster/red_monitor.h"
 #include "collector/cluster/session.h"
 
 /* It must not be copied. {} is a watch that has not begun. */
 struct hook_watch {
 	const struct session *session;
-	struct red_watch red;
+	struct red_monitor red;
 };
 
 /* Polls the client's nodes, which are those of this cluster of the plan. */

@@ -1,5 +1,5 @@
-#include "collector/cluster/observe/red_health.h"
 #include "lib/mem.h"
+#include "schema/derive/red_health.h"
 #include "schema/track/track.h"
 #include "tests/unit/unit.h"
 

@@ -5,8 +5,8 @@
  * the same master, in the same term, from just before it until just after. A node can also lose
  * its master and find it again between two polls. So if other nodes answer, one of them must report
  * red too. */
-#ifndef REJOIN_COLLECTOR_CLUSTER_OBSERVE_RED_HEALTH_H
-#define REJOIN_COLLECTOR_CLUSTER_OBSERVE_RED_HEALTH_H
+#ifndef REJOIN_SCHEMA_DERIVE_RED_HEALTH_H
+#define REJOIN_SCHEMA_DERIVE_RED_HEALTH_H
 
 #include "schema/types/rows.h"
 

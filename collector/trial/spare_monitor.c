@@ -34,14 +34,14 @@ static void on_timer(void *arg)
 	loop_timer_set(s->loop, &t->spares_timer, clock_us() + PERIOD_US);
 }
 
-void spare_watch_begin(struct trial *t)
+void spare_monitor_begin(struct trial *t)
 {
 	t->spares_timer = (struct loop_timer){.fn = on_timer, .arg = t};
 	if (t->session->plan->varies == VARIES_SIZE)
 		loop_timer_set(t->session->loop, &t->spares_timer, clock_us());
 }
 
-void spare_watch_end(struct trial *t)
+void spare_monitor_end(struct trial *t)
 {
 	loop_timer_stop(t->session->loop, &t->spares_timer);
 }

@@ -1,4 +1,4 @@
-#include "collector/cluster/observe/red_health.h"
+#include "schema/derive/red_health.h"
 #include "lib/mem.h"
 #include "schema/track/track.h"
 #include <string.h>
