@@ -16,6 +16,10 @@ struct shard_counts copies_count(const json_t *copies);
 /* Counts the copies that a table assigns to the node with this id. routing may be NULL. */
 int64_t copies_count_on_node(const json_t *routing, const char *id);
 
+/* True if a shard of this index of a table has its copies in use only on the nodes with these ids.
+ */
+bool copies_has_shard_only_on(const json_t *index, const json_t *ids);
+
 /* The names belong to the later table. */
 struct copies_change {
 	int64_t n_before;	/* copies that were in use */

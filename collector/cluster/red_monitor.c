@@ -1,6 +1,6 @@
 #include "collector/cluster/red_monitor.h"
 #include "collector/cluster/api/response.h"
-#include "collector/plan/red_indices.h"
+#include "collector/cluster/copies.h"
 #include "lib/clock.h"
 #include "lib/format/json.h"
 #include "lib/mem.h"
@@ -15,13 +15,17 @@
 #define TICK_US (50 * US_PER_MS)
 #define ASK_EVERY_US US_PER_S
 #define ASK_LIMIT_US (10 * US_PER_S)
-#define LASTING_US (2 * US_PER_S)
 #define STILL_EXCUSED INT64_MAX
 enum {
 	MAX_RESPONSE_BYTES = 32 << 20,
 	REST_FACTOR = 10, /* The pause after a request is this many times as long as the request. */
 	MAX_NAMES_IN_RECORD = 50,
 };
+
+static int count_nodes(const struct red_monitor *m)
+{
+	return (int)client_n_nodes(observe_client(m->observe));
+}
 
 /* ---- judging --------------------------------------------------------------------------------- */
 
@@ -30,112 +34,130 @@ static int64_t longest_red_us(const struct red_monitor *m, int64_t from_us)
 	const struct track *track = observe_track(m->observe);
 	bool is_victim[TRACK_MAX_NODES] = {};
 
-	for (size_t i = 0; i < client_n_nodes(observe_client(m->observe)); i++)
-		is_victim[i] = track_is_victim(track, (int)i);
+	for (int i = 0; i < count_nodes(m); i++)
+		is_victim[i] = track_is_victim(track, i);
 	return red_health_us(observe_samples(m->observe), observe_healths(m->observe), is_victim,
 			     from_us - m->base_us);
 }
 
-/* Nobody uses the data of a cluster that rejoin has made. */
-static bool is_local(const struct red_monitor *m)
-{
-	const struct driver *driver = observe_client(m->observe).driver;
-
-	return driver && driver->ops->owns_nodes;
-}
-
 static bool accepts_all(const struct red_monitor *m)
 {
-	return is_local(m) || plan_accepts_red(observe_plan(m->observe));
+	return m->only_records || plan_accepts_red(observe_plan(m->observe));
+}
+
+static bool needs_names(const struct red_monitor *m)
+{
+	return observe_plan(m->observe)->may_turn_red.n > 0;
 }
 
 static void judge_time_without_excuse(struct red_monitor *m)
 {
-	if (!m->is_unplanned && !accepts_all(m))
-		m->is_unplanned = longest_red_us(m, m->excused_until_us) >= LASTING_US;
+	if (!m->is_unplanned && !accepts_all(m) && !needs_names(m))
+		m->is_unplanned = longest_red_us(m, m->excused_until_us) >= RED_LASTING_US;
 }
 
-static bool is_initializing(const json_t *health)
+static void end_excuse(struct red_monitor *m, int64_t at_us)
 {
-	return json_integer_value(json_object_get(health, "initializing_shards")) > 0;
+	m->excused_until_us = track_min(m->excused_until_us, at_us);
+	judge_time_without_excuse(m);
 }
 
-/* Remembers the index, and returns true if it may be red. */
-static bool note_red_index(struct red_monitor *m, const char *name, const json_t *index)
+/* No names will come for the time in which the monitor has been asking. */
+static void give_up_on_names(struct red_monitor *m)
 {
-	if (!json_object_get(m->is_accepted, name)) {
-		bool is_accepted = accepts_all(m) || response_is_probe_index(name) ||
-				   red_indices_allows(observe_plan(m->observe), name);
-
-		json_set_new(m->is_accepted, name, json_boolean(is_accepted));
-	}
-	return json_is_true(json_object_get(m->is_accepted, name)) || is_initializing(index);
+	if (m->asking_since_us && needs_names(m) && !accepts_all(m))
+		m->is_unknown |= longest_red_us(m, m->asking_since_us) >= RED_LASTING_US;
+	m->asking_since_us = 0;
 }
 
-/* indices is NULL if the response could not be read, which excuses nothing. */
 static void judge_indices(struct red_monitor *m, json_t *indices, const struct http_answer *answer)
 {
-	json_auto_t *earlier = m->stuck_since_us;
-	bool has_excuse = false;
+	red_tally_add(&m->tally, observe_plan(m->observe), accepts_all(m), indices, answer->sent_us,
+		      answer->done_us);
+	m->is_unplanned |= m->tally.longest_stuck_us >= RED_LASTING_US;
+	/* A late response tells nothing about red health that is over. */
+	if (!m->tally.n_red)
+		give_up_on_names(m);
+	m->asking_since_us = 0;
+	if (red_tally_has_excuse(&m->tally))
+		m->excused_until_us = STILL_EXCUSED;
+	else
+		end_excuse(m, answer->sent_us);
+}
+
+void red_monitor_note_routing(struct red_monitor *m, json_t *routing, const json_t *victim_ids)
+{
 	const char *name;
 	json_t *index;
 
-	m->stuck_since_us = json_object();
-	json_object_foreach (indices, name, index) {
-		if (!str_same(json_text_at(index, "status"), health_names[HEALTH_RED]))
-			continue;
-		if (note_red_index(m, name, index)) {
-			has_excuse = true;
-			continue;
-		}
-		const json_t *since = json_object_get(earlier, name);
-		int64_t since_us = since ? json_integer_value(since) : answer->done_us;
-
-		json_set_new(m->stuck_since_us, name, json_integer(since_us));
-		m->longest_stuck_us = track_max(m->longest_stuck_us, answer->sent_us - since_us);
-	}
-	m->is_unplanned |= m->longest_stuck_us >= LASTING_US;
-	m->excused_until_us =
-		has_excuse ? STILL_EXCUSED : track_min(m->excused_until_us, answer->sent_us);
-	judge_time_without_excuse(m);
+	json_object_foreach (response_routed_indices(routing), name, index)
+		if (copies_has_shard_only_on(index, victim_ids))
+			red_tally_add_lost(&m->tally, name);
+	m->is_unplanned |= m->tally.longest_stuck_us >= RED_LASTING_US;
 }
 
 bool red_monitor_is_undecided(const struct red_monitor *m)
 {
-	if (!m->red_since_us || m->is_unplanned || accepts_all(m))
+	if (!m->red_since_us || m->is_unplanned || m->is_unknown || accepts_all(m))
 		return false;
-	return m->excused_until_us != STILL_EXCUSED || json_object_size(m->stuck_since_us) > 0;
+	if (m->asking_since_us || m->told_us < m->red_since_us)
+		return true;
+	return m->excused_until_us != STILL_EXCUSED ||
+	       json_object_size(m->tally.waiting_since_us) > 0;
 }
 
 /* ---- asking ---------------------------------------------------------------------------------- */
 
+static bool is_under_way(const struct red_request *request)
+{
+	return request->call && http_busy(request->call);
+}
+
+/* From now on, each node may be asked again. */
+static void drop_requests(struct red_monitor *m)
+{
+	for (int i = 0; i < count_nodes(m); i++) {
+		struct red_request *request = &m->requests[i];
+
+		request->has_failed = false;
+		if (is_under_way(request)) {
+			http_call_free(request->call);
+			request->call = NULL;
+		}
+	}
+}
+
 static void on_response(void *arg, const struct http_answer *answer)
 {
-	struct red_monitor *m = arg;
+	struct red_request *request = arg;
+	struct red_monitor *m = request->monitor;
 	json_t *root = answer->status == 200 ? json_loadb(answer->body, answer->n, 0, NULL) : NULL;
 
+	if (!root) {
+		request->has_failed = true;
+		m->again_us = 0;
+		return;
+	}
+	drop_requests(m);
 	/* Without names, an accepted index could fail the drill, so the judgement must wait. */
 	if (!m->is_held)
 		judge_indices(m, json_object_get(root, "indices"), answer);
-	else if (is_initializing(root))
+	else if (json_integer_value(json_object_get(root, "initializing_shards")) > 0)
 		m->excused_until_us = STILL_EXCUSED;
 	json_decref(root);
+	m->first_node = (int)(request - m->requests);
+	m->told_us = clock_us();
+	m->took_us = clock_us() - answer->sent_us;
 	/* With many indices, the request and its response keep the node and rejoin busy. */
-	int64_t rest_us = answer->n ? REST_FACTOR * (clock_us() - answer->sent_us) : 0;
-
-	m->again_us = clock_us() + track_max(rest_us, ASK_EVERY_US);
+	m->again_us = clock_us() + track_max(REST_FACTOR * m->took_us, ASK_EVERY_US);
 }
 
-/* Returns a survivor that has a master and reports red, or -1. */
-static int find_red_node(struct observe *observe)
+static bool is_red_under_master(const struct red_monitor *m, int node)
 {
-	const struct track *track = observe_track(observe);
+	const struct track *track = observe_track(m->observe);
 
-	for (int i = 0; i < (int)client_n_nodes(observe_client(observe)); i++)
-		if (!track_is_victim(track, i) && track_answers(track, i) &&
-		    track_view(track, i)->master_id && track_health(track, i) == HEALTH_RED)
-			return i;
-	return -1;
+	return !track_is_victim(track, node) && track_answers(track, node) &&
+	       track_view(track, node)->master_id && track_health(track, node) == HEALTH_RED;
 }
 
 /* After an election, a node names its master before a poll has replaced its red health. */
@@ -149,126 +171,201 @@ static bool is_red_confirmed(const struct red_monitor *m, int node)
 	return false;
 }
 
-static void drop_call(struct red_monitor *m)
+/* Returns a red node that has not been asked since the last response, or -1. */
+static int find_node_to_ask(const struct red_monitor *m)
 {
-	http_call_free(m->call);
-	m->call = NULL;
+	for (int k = 0; k < count_nodes(m); k++) {
+		int node = (m->first_node + k) % count_nodes(m);
+		const struct red_request *request = &m->requests[node];
+
+		if (is_red_under_master(m, node) && !request->has_failed && !is_under_way(request))
+			return node;
+	}
+	return -1;
+}
+
+static int count_requests_under_way(const struct red_monitor *m)
+{
+	int n = 0;
+
+	for (int i = 0; i < count_nodes(m); i++)
+		n += is_under_way(&m->requests[i]);
+	return n;
+}
+
+static void ask_node(struct red_monitor *m, int node)
+{
+	struct client client = observe_client(m->observe);
+	struct red_request *request = &m->requests[node];
+	mem_auto char *url = mem_printf("%s%s", client_node(client, (size_t)node).url,
+					m->is_held ? BRIEF_PATH : INDICES_PATH);
+
+	http_call_free(request->call);
+	*request = (struct red_request){.monitor = m,
+					.call = http_call_new(client.http, url, ASK_LIMIT_US,
+							      MAX_RESPONSE_BYTES, on_response,
+							      request)};
+	http_send(request->call);
+	if (!m->is_held && !m->asking_since_us)
+		m->asking_since_us = clock_us();
+	/* If this node is slow, the next one is asked too. All of them may be busy, so each waits
+	 * longer than the one before. */
+	m->again_us =
+		clock_us() + count_requests_under_way(m) * track_max(2 * m->took_us, ASK_EVERY_US);
+}
+
+static void ask_next_node(struct red_monitor *m)
+{
+	int node = find_node_to_ask(m);
+
+	if (node >= 0) {
+		if (is_red_confirmed(m, node))
+			ask_node(m, node);
+		return;
+	}
+	if (count_requests_under_way(m))
+		return;
+	/* Every node has failed to tell, which excuses nothing. */
+	if (m->asking_since_us)
+		end_excuse(m, m->asking_since_us);
+	drop_requests(m);
+	m->again_us = clock_us() + ASK_EVERY_US;
 }
 
 static void on_timer(void *arg)
 {
 	struct red_monitor *m = arg;
-	struct client client = observe_client(m->observe);
-	int node = find_red_node(m->observe);
+	bool is_red = false;
 
-	loop_timer_set(client.loop, &m->timer, clock_us() + TICK_US);
-	if (node < 0) {
+	loop_timer_set(observe_client(m->observe).loop, &m->timer, clock_us() + TICK_US);
+	if (m->asking_since_us && clock_us() - m->asking_since_us >= RED_MONITOR_ASKING_US) {
+		end_excuse(m, m->asking_since_us);
+		give_up_on_names(m);
+	}
+	for (int i = 0; i < count_nodes(m); i++)
+		is_red |= is_red_under_master(m, i);
+	if (!is_red) {
 		m->red_since_us = 0;
-		json_object_clear(m->stuck_since_us);
+		red_tally_forget_response(&m->tally);
 		return;
 	}
 	if (!m->red_since_us)
 		m->red_since_us = clock_us();
-	if (clock_us() < m->again_us || (m->call && http_busy(m->call)) ||
-	    !is_red_confirmed(m, node))
-		return;
-	mem_auto char *url = mem_printf("%s%s", client_node(client, (size_t)node).url,
-					m->is_held ? BRIEF_PATH : INDICES_PATH);
-
-	drop_call(m);
-	m->call = http_call_new(client.http, url, ASK_LIMIT_US, MAX_RESPONSE_BYTES, on_response, m);
-	http_send(m->call);
+	if (clock_us() >= m->again_us)
+		ask_next_node(m);
 }
 
 void red_monitor_begin(struct red_monitor *m, struct observe *observe, int64_t base_us)
 {
+	const struct driver *driver = observe_client(observe).driver;
+
 	*m = (struct red_monitor){.observe = observe,
 				  .base_us = base_us,
-				  .excused_until_us = base_us,
-				  .timer = {.fn = on_timer, .arg = m},
-				  .is_accepted = json_object()};
+				  .begun_us = clock_us(),
+				  /* Nobody uses the data of a cluster that rejoin has made. */
+				  .only_records = driver && driver->ops->owns_nodes,
+				  .excused_until_us = clock_us(),
+				  .timer = {.fn = on_timer, .arg = m}};
 	loop_timer_set(observe_client(observe).loop, &m->timer, clock_us() + TICK_US);
 }
 
 void red_monitor_hold(struct red_monitor *m, bool is_held)
 {
-	if (is_held != m->is_held)
-		drop_call(m);
+	if (is_held == m->is_held)
+		return;
+	drop_requests(m);
+	give_up_on_names(m);
 	m->is_held = is_held;
+	m->again_us = 0;
 }
 
 void red_monitor_end(struct red_monitor *m)
 {
 	loop_timer_stop(observe_client(m->observe).loop, &m->timer);
-	drop_call(m);
+	for (int i = 0; i < count_nodes(m); i++) {
+		http_call_free(m->requests[i].call);
+		m->requests[i].call = NULL;
+	}
+	give_up_on_names(m);
 	judge_time_without_excuse(m);
 }
 
 void red_monitor_done(struct red_monitor *m)
 {
-	json_decref(m->is_accepted);
-	json_decref(m->stuck_since_us);
+	red_tally_done(&m->tally);
 }
 
 /* ---- the sentence ---------------------------------------------------------------------------- */
 
-/* Adds "; index a was unavailable". Returns false if there is no such index. */
-static bool add_indices(const struct red_monitor *m, bool are_accepted, size_t n_most,
-			struct str *text)
+#define UNREAD "; rejoin could not read which indices were unavailable"
+#define NOT_ACCEPTED ", which the plan does not accept"
+
+/* Adds "; index a was unavailable" and the ending. Returns false if there is no such index. */
+static bool add_indices(const struct red_monitor *m, enum red_verdict verdict, size_t n_most,
+			const char *ending, struct str *text)
 {
 	vec_auto red_indices_names names = {};
-	const char *name;
-	json_t *is_accepted;
 
-	json_object_foreach (m->is_accepted, name, is_accepted)
-		if (json_is_true(is_accepted) == are_accepted)
-			vec_push(&names, name);
+	red_tally_list(&m->tally, verdict, &names);
 	if (!names.n)
 		return false;
-	vec_sort(&names, str_order);
 	str_add(text, "; ");
 	bool is_plural = red_indices_add_names(text, &names, n_most);
 
-	str_addf(text, " %s unavailable", is_plural ? "were" : "was");
+	str_addf(text, " %s unavailable%s", is_plural ? "were" : "was", ending);
 	return true;
 }
 
-#define UNREAD "; rejoin could not read which indices were unavailable"
-
+/* If only the polls have failed the drill, any index that the plan does not accept may be why. */
 static void add_unaccepted(const struct red_monitor *m, size_t n_most, struct str *text)
 {
-	if (add_indices(m, false, n_most, text))
-		str_add(text, m->is_unplanned
-				      ? ", which the plan does not accept"
-				      : " only briefly or while shards were starting, so the "
-					"plan need not accept that");
-	else if (m->is_unplanned)
+	if (!add_indices(m, RED_STUCK, n_most, NOT_ACCEPTED, text) &&
+	    !add_indices(m, RED_EXCUSED, n_most, NOT_ACCEPTED, text))
 		str_add(text, UNREAD);
 }
 
-void red_monitor_describe_failure(const struct red_monitor *m, struct str *text)
+void red_monitor_describe_failure(const struct red_monitor *m, const char *during, struct str *text)
 {
-	str_add(text, "health was red although there was a master");
+	str_add(text, "health was red");
+	if (during)
+		str_addf(text, " during %s,", during);
+	str_add(text, " although there was a master");
 	add_unaccepted(m, RED_INDICES_FEW_NAMES, text);
 }
 
-void red_monitor_describe(const struct red_monitor *m, const char *hook, struct str *text)
+/* Says why red health has failed nothing, although no index has a name. */
+static const char *why_names_are_needless(const struct red_monitor *m, int64_t red_us)
 {
-	int64_t red_us = track_max(longest_red_us(m, m->base_us), m->longest_stuck_us);
+	if (accepts_all(m))
+		return "the plan lets any index turn red";
+	if (needs_names(m) && red_us >= RED_LASTING_US)
+		return "the plan lets some indices turn red";
+	return "that was brief, or shards were starting";
+}
+
+void red_monitor_describe(const struct red_monitor *m, const char *during, struct str *text)
+{
+	int64_t red_us = track_max(longest_red_us(m, m->begun_us), m->tally.longest_stuck_us);
 
 	if (!red_us)
 		return;
 	mem_auto char *red = red_health_text(red_us);
 
 	str_add(text, red);
-	if (hook)
-		str_addf(text, " during %s", hook);
+	if (during)
+		str_addf(text, " during %s", during);
 	str_add(text, ", although there was a master");
-	add_unaccepted(m, MAX_NAMES_IN_RECORD, text);
-	if (add_indices(m, true, MAX_NAMES_IN_RECORD, text) && !is_local(m))
-		str_add(text, ", which the plan accepts");
-	if (json_object_size(m->is_accepted) || m->is_unplanned || is_local(m))
-		return;
-	str_add(text, accepts_all(m) ? UNREAD ", but the plan lets any index turn red"
-				     : UNREAD ", but that was brief, or shards were starting");
+	if (m->is_unplanned) {
+		add_unaccepted(m, MAX_NAMES_IN_RECORD, text);
+	} else {
+		add_indices(m, RED_EXCUSED, MAX_NAMES_IN_RECORD,
+			    " only briefly or while shards were starting, so the plan need not "
+			    "accept that",
+			    text);
+		str_add(text, m->is_unknown ? UNREAD : "");
+	}
+	add_indices(m, RED_ACCEPTED, MAX_NAMES_IN_RECORD,
+		    m->only_records ? "" : ", which the plan accepts", text);
+	if (!m->tally.verdicts && !m->is_unplanned && !m->is_unknown && !m->only_records)
+		str_addf(text, UNREAD ", but %s", why_names_are_needless(m, red_us));
 }

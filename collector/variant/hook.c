@@ -355,10 +355,13 @@ int hook_run(struct variation *v, struct application *application, struct err *e
 		goto out;
 	}
 	application->issued_us = clock_us();
+	monitor_begin_hook(v->session->monitor, key);
 	if (!await_hook(v, key, &hook))
 		leave_running(v, application, hook.slot.call, err);
 	else if (judge_exit(v, &hook.slot.result, application, err))
 		application->has_not_started = says_not_started(&hook.slot.result, log_fd, from);
+	if (!v->is_hook_left_running)
+		monitor_end_hook(v->session->monitor);
 out:
 	if (log_fd >= 0)
 		close(log_fd);

@@ -169,11 +169,13 @@ int journal_undo_step(const struct variation *v, int64_t step_id, struct err *er
 
 /* ---- one change ------------------------------------------------------------------------------ */
 
-/* Nothing may have run the loop since the last check. */
-static int refuse_after_signal(const struct variation *v, struct err *err)
+/* Nothing may have run the loop since the last check. spare is the node to stop, or NULL. */
+static int announce_change(const struct variation *v, const char *spare, struct err *err)
 {
 	if (loop_wait(v->session->loop, NULL, NULL, clock_us(), true) == LOOP_INTERRUPTED)
-		err_set(err, ERR_INTERRUPTED, "interrupted");
+		return err_set(err, ERR_INTERRUPTED, "interrupted");
+	if (monitor_check(v->session->monitor, err) == 0)
+		monitor_note_change(v->session->monitor, spare);
 	return err->code;
 }
 
@@ -188,7 +190,7 @@ int journal_begin_step(const struct variation *v, enum action action, int cluste
 						.intent_us = clock_us(),
 						.issued_us = TRACK_NEVER,
 						.done_us = TRACK_NEVER};
-	if (action != ACTION_RESTORE && refuse_after_signal(v, err))
+	if (action != ACTION_RESTORE && announce_change(v, NULL, err))
 		return err->code;
 	if (store_begin(store, err) == 0)
 		add_step(v, action, cluster, ret_application->intent_us, &step_id, err);
@@ -210,7 +212,7 @@ int journal_begin_stop(const struct variation *v, int node, struct store_end_ste
 	/* From now on, heal knows that the node may end. */
 	struct store_begin_step begun = {.gone_lo_us = row.intent_us};
 
-	if (refuse_after_signal(v, err))
+	if (announce_change(v, plan_found_cluster(s->plan)->hosts.v[node].name, err))
 		return err->code;
 	if (store_begin(s->store, err) == 0 &&
 	    store_add_step(s->store, &row, &begun.step_id, err) == 0)

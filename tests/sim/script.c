@@ -157,6 +157,8 @@ static void set_property(struct scenario *s, const char *key, const char *value)
 		s->boot_us = us_of(value);
 	else if (str_same(key, "exit"))
 		script->exit_us = us_of(value);
+	else if (str_same(key, "queued"))
+		s->n_queued = atoi(value);
 	else if (str_same(key, "drain"))
 		s->drain_us = us_of(value);
 	else if (str_same(key, "update"))

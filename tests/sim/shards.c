@@ -59,6 +59,17 @@ static int64_t copy_us_of(int node, int life)
 							: sim->scenario.copy_us;
 }
 
+static int count_queued(void)
+{
+	const struct event_state *opening = &sim->events[EVENT_OPENING_INDEX];
+	int n = sim->scenario.n_queued;
+
+	for (int i = 1; n && i <= sim->scenario.n_queued; i++)
+		n -= world_has_come(opening->began_us +
+				    opening->length_us * i / (sim->scenario.n_queued + 1));
+	return n;
+}
+
 void shards_tick(struct view *state)
 {
 	int only_node = sim->events[EVENT_ONLY_COPY].node;
@@ -66,6 +77,7 @@ void shards_tick(struct view *state)
 	state->only_copy = events_has_lasted(EVENT_ONLY_COPY, 0) ? VOTER_BIT(only_node) : 0;
 	state->n_unassigned_orders = events_has_lasted(EVENT_RED_INDEX, 0);
 	state->n_initializing_orders = events_has_lasted(EVENT_OPENING_INDEX, 0);
+	state->n_queued = state->n_initializing_orders ? count_queued() : 0;
 	state->n_red_by_hook = !world_has_come(sim->study.hook.red_until_us);
 	if (!sim->scenario.copy_us && !sim->scenario.study.copy_us)
 		return;
@@ -156,7 +168,13 @@ void shards_add_index_health(const struct view *view, struct str *body)
 	if (view->only_copy)
 		set_index_health(indices, "solo", is_solo_red(view), 0);
 	if (is_orders_red(view))
-		set_index_health(indices, "orders", true, view->n_initializing_orders);
+		set_index_health(indices, "orders", true,
+				 view->n_queued ? 0 : view->n_initializing_orders);
+	for (int i = 1; i <= view->n_queued; i++) {
+		mem_auto char *name = mem_printf("orders-%d", i);
+
+		set_index_health(indices, name, true, i == view->n_queued);
+	}
 	mem_auto char *text = json_compact(indices);
 
 	str_addf(body, "\"indices\":%s", text);
@@ -170,7 +188,8 @@ void shards_count(const struct view *view, int *n_of)
 		n_of[is_solo_red(view) ? COPY_UNASSIGNED : COPY_STARTED]++;
 	n_of[COPY_STARTED] += view->shards.n_started;
 	n_of[COPY_INITIALIZING] += view->shards.n_initializing + view->n_initializing_orders;
-	n_of[COPY_UNASSIGNED] += view->shards.n_unassigned + view->n_unassigned_orders;
+	n_of[COPY_UNASSIGNED] +=
+		view->shards.n_unassigned + view->n_unassigned_orders + view->n_queued;
 }
 
 static void add_shard(const char *index, int shard, enum copy replica, void *body)

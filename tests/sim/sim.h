@@ -218,10 +218,11 @@ struct scenario {
 	int64_t drain_us;      /* A stopped node works on for this long after it has closed HTTP. */
 	int64_t arp_us;	       /* until requests to a dead machine fail at once; 0: they never do */
 	int64_t update_us;     /* The master needs this long for an update, until it is replaced. */
-	bool restarts_by_itself;    /* as a pod does */
-	bool is_always_yellow;	    /* One index wants more replicas than there are nodes. */
-	bool minds_red;		    /* The plan does not accept that a shard loses its last copy. */
-	bool uses_block;	    /* The commands of cut and vanish have {block}. */
+	bool restarts_by_itself; /* as a pod does */
+	bool is_always_yellow;	 /* One index wants more replicas than there are nodes. */
+	bool minds_red;		 /* The plan does not accept that a shard loses its last copy. */
+	bool uses_block;	 /* The commands of cut and vanish have {block}. */
+	int n_queued; /* indices that start one after another, before orders can be opened */
 	bool accepts_extra_indices; /* It lets solo and orders turn red, but not shop. */
 	bool has_dedicated_masters;
 	bool cut_hides_node; /* from rejoin, too */
@@ -300,6 +301,7 @@ struct view {
 	voter_set only_copy;				/* the node of EVENT_ONLY_COPY */
 	int n_red_by_hook;				/* shards */
 	int n_unassigned_orders, n_initializing_orders; /* the shards of the index orders */
+	int n_queued; /* indices that are opened with orders, and have not started yet */
 	struct shard_health shards;
 	int application_step;		/* 0: it has no index; see shards.c */
 	unsigned char lives[MAX_NODES]; /* which process of each node is a member; 0: none */

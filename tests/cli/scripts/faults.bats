@@ -11,6 +11,9 @@ load transcript.bash
 # bats test_tags=thorough
 @test "red health" { has_transcript red_health; }
 
+# bats test_tags=thorough
+@test "what happens outside the trials" { has_transcript monitor; }
+
 @test "when the outage begins" { has_transcript onset; }
 
 @test "the firewall table of a dead machine or a partition" { has_transcript firewall; }
