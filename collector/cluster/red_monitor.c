@@ -127,6 +127,15 @@ static void drop_requests(struct red_monitor *m)
 	}
 }
 
+static int64_t pause_after_response_us(const struct red_monitor *m)
+{
+	/* The polls are about to fail the drill, so an excuse must not be missed. */
+	if (m->excused_until_us != STILL_EXCUSED && !m->is_unplanned && !accepts_all(m))
+		return ASK_EVERY_US / 2;
+	/* With many indices, the request and its response keep the node and rejoin busy. */
+	return track_max(REST_FACTOR * m->took_us, ASK_EVERY_US);
+}
+
 static void on_response(void *arg, const struct http_answer *answer)
 {
 	struct red_request *request = arg;
@@ -148,8 +157,7 @@ static void on_response(void *arg, const struct http_answer *answer)
 	m->first_node = (int)(request - m->requests);
 	m->told_us = clock_us();
 	m->took_us = clock_us() - answer->sent_us;
-	/* With many indices, the request and its response keep the node and rejoin busy. */
-	m->again_us = clock_us() + track_max(REST_FACTOR * m->took_us, ASK_EVERY_US);
+	m->again_us = clock_us() + pause_after_response_us(m);
 }
 
 static bool is_red_under_master(const struct red_monitor *m, int node)

@@ -37,34 +37,34 @@ static int64_t unexcused_wait_us(const struct red_tally *tally, const char *name
 	       track_max(number_at(tally->waiting_since_us, name), tally->progress_us);
 }
 
-static bool has_progressed(const struct red_tally *tally, json_t *indices)
+static size_t count_red(json_t *indices)
 {
 	size_t n_red = 0;
-	bool has_finished = false;
 	const char *name;
-	json_t *value;
+	json_t *index;
 
-	json_object_foreach (indices, name, value)
-		n_red += is_red(value);
-	json_object_foreach (tally->initializing, name, value)
-		has_finished |= !is_red(json_object_get(indices, name));
-	return has_finished && n_red < tally->n_red;
+	json_object_foreach (indices, name, index)
+		n_red += is_red(index);
+	return n_red;
 }
 
 /* An index that is no longer red, although no other one has made way, did not wait for its turn. */
 static void judge_ended_waits(struct red_tally *tally, const json_t *indices)
 {
 	const char *name;
-	json_t *since;
+	json_t *value;
 
-	json_object_foreach (tally->waiting_since_us, name, since)
+	json_object_foreach (tally->initializing, name, value)
+		if (!is_red(json_object_get(indices, name)))
+			return;
+	json_object_foreach (tally->waiting_since_us, name, value)
 		if (!is_red(json_object_get(indices, name)))
 			note_stuck(tally, name, unexcused_wait_us(tally, name));
 }
 
 static void judge_waits(struct red_tally *tally)
 {
-	bool may_be_queue = json_object_size(tally->initializing) > 0;
+	bool may_be_queue = tally->sent_us - tally->initializing_us < RED_LASTING_US;
 	const char *name;
 	json_t *since;
 
@@ -84,20 +84,23 @@ static void judge_waits(struct red_tally *tally)
 void red_tally_add(struct red_tally *tally, const struct plan *plan, bool accepts_all,
 		   json_t *indices, int64_t sent_us, int64_t done_us)
 {
-	if (has_progressed(tally, indices))
-		tally->progress_us = done_us;
 	judge_ended_waits(tally, indices);
 
+	size_t n_red = count_red(indices);
+	bool has_progressed = n_red && n_red < tally->n_red;
 	json_auto_t *earlier = json_incref(tally->waiting_since_us);
 	const char *name;
 	json_t *index;
 
 	red_tally_forget_response(tally);
 	tally->sent_us = sent_us;
+	tally->n_red = n_red;
+	tally->has_progressed = has_progressed;
+	if (has_progressed)
+		tally->progress_us = done_us;
 	json_object_foreach (indices, name, index) {
 		if (!is_red(index))
 			continue;
-		tally->n_red++;
 		if (!json_object_get(tally->verdicts, name)) {
 			bool is_accepted = accepts_all || response_is_probe_index(name) ||
 					   red_indices_allows(plan, name);
@@ -112,6 +115,8 @@ void red_tally_add(struct red_tally *tally, const struct plan *plan, bool accept
 				   json_object_get(earlier, name) ? number_at(earlier, name)
 								  : done_us);
 	}
+	if (tally->initializing)
+		tally->initializing_us = done_us;
 	judge_waits(tally);
 }
 
@@ -121,6 +126,7 @@ void red_tally_forget_response(struct red_tally *tally)
 	json_decref(tally->waiting_since_us);
 	tally->initializing = tally->waiting_since_us = NULL;
 	tally->n_red = 0;
+	tally->has_progressed = false;
 }
 
 void red_tally_add_lost(struct red_tally *tally, const char *index)
@@ -139,7 +145,7 @@ void red_tally_done(struct red_tally *tally)
 
 bool red_tally_has_excuse(const struct red_tally *tally)
 {
-	return tally->n_red > json_object_size(tally->waiting_since_us);
+	return tally->has_progressed || tally->n_red > json_object_size(tally->waiting_since_us);
 }
 
 void red_tally_list(const struct red_tally *tally, enum red_verdict verdict,

@@ -115,3 +115,18 @@ END
     rejoin workbook sizes.sqlite
     rejoin verify sizes.sqlite
 }
+
+@test "a study of sizes passes while an application opens and closes many indices" {
+    [[ -z $LAB_WHY ]] || skip "$LAB_WHY"
+    in_namespace rejoin init localhost:9200 -o busy.yml --set 'factors.master_eligible=[3, 5]' --set cluster.resize=true
+    exec_in_namespace "$E2E/many_indices" localhost:9200 > steps 3>&- &
+    application=$!
+    run in_namespace rejoin run busy.yml --db busy.sqlite --yes --set limits.rejoin=10m --set limits.gate=3m --set trials=1 --set warmup=0
+    echo "$output"
+    touch enough
+    sql busy.sqlite "SELECT trial_id, detail FROM incident WHERE kind = 'health_red'"
+    [ "$status" -eq 0 ]
+    wait "$application"
+    grep -q opened steps
+    await is_full
+}

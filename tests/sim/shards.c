@@ -59,15 +59,17 @@ static int64_t copy_us_of(int node, int life)
 							: sim->scenario.copy_us;
 }
 
-static int count_queued(void)
+/* A real master needs another cluster state to begin the next turn. */
+static void advance_queue(struct view *state)
 {
 	const struct event_state *opening = &sim->events[EVENT_OPENING_INDEX];
-	int n = sim->scenario.n_queued;
+	int64_t turn_us = opening->length_us / (sim->scenario.n_queued + 1);
+	int64_t began_us = opening->began_us;
 
-	for (int i = 1; n && i <= sim->scenario.n_queued; i++)
-		n -= world_has_come(opening->began_us +
-				    opening->length_us * i / (sim->scenario.n_queued + 1));
-	return n;
+	state->n_queued = state->n_initializing_orders ? sim->scenario.n_queued : 0;
+	for (; state->n_queued && world_has_come(began_us + turn_us); began_us += turn_us)
+		state->n_queued--;
+	state->is_between_turns = state->n_queued && !world_has_come(began_us + 700 * US_PER_MS);
 }
 
 void shards_tick(struct view *state)
@@ -77,7 +79,7 @@ void shards_tick(struct view *state)
 	state->only_copy = events_has_lasted(EVENT_ONLY_COPY, 0) ? VOTER_BIT(only_node) : 0;
 	state->n_unassigned_orders = events_has_lasted(EVENT_RED_INDEX, 0);
 	state->n_initializing_orders = events_has_lasted(EVENT_OPENING_INDEX, 0);
-	state->n_queued = state->n_initializing_orders ? count_queued() : 0;
+	advance_queue(state);
 	state->n_red_by_hook = !world_has_come(sim->study.hook.red_until_us);
 	if (!sim->scenario.copy_us && !sim->scenario.study.copy_us)
 		return;
@@ -173,7 +175,8 @@ void shards_add_index_health(const struct view *view, struct str *body)
 	for (int i = 1; i <= view->n_queued; i++) {
 		mem_auto char *name = mem_printf("orders-%d", i);
 
-		set_index_health(indices, name, true, i == view->n_queued);
+		set_index_health(indices, name, true,
+				 i == view->n_queued && !view->is_between_turns);
 	}
 	mem_auto char *text = json_compact(indices);
 

@@ -301,7 +301,8 @@ struct view {
 	voter_set only_copy;				/* the node of EVENT_ONLY_COPY */
 	int n_red_by_hook;				/* shards */
 	int n_unassigned_orders, n_initializing_orders; /* the shards of the index orders */
-	int n_queued; /* indices that are opened with orders, and have not started yet */
+	int n_queued;	      /* indices that are opened with orders, and have not started yet */
+	int is_between_turns; /* None of them is initializing. */
 	struct shard_health shards;
 	int application_step;		/* 0: it has no index; see shards.c */
 	unsigned char lives[MAX_NODES]; /* which process of each node is a member; 0: none */

@@ -40,8 +40,12 @@ echo "begin $REJOIN_VARIANT" >> rolled
 for node in n1 n2 n3; do
     sed -i /^transport.tcp.keep_idle/d "$SERVICE_DIR/$node/config/elasticsearch.yml"
     [[ $REJOIN_VARIANT == default ]] || echo 'transport.tcp.keep_idle: 2' >> "$SERVICE_DIR/$node/config/elasticsearch.yml"
-    "$SERVICE" stop $node
-    while "$SERVICE" status $node; do sleep 0.2; done
+    {
+        flock 9 # See many_indices.
+        curl -fsS "127.0.0.1:$((FIRST_PORT + ${node#n}))/_cluster/health?wait_for_status=green&timeout=5m"
+        "$SERVICE" stop $node
+        while "$SERVICE" status $node; do sleep 0.2; done
+    } 9> creating
     echo "down $REJOIN_VARIANT $node" >> rolled
     "$SERVICE" start_and_wait $node
     until curl -fsS "127.0.0.1:$((FIRST_PORT + ${node#n}))/_cluster/health?wait_for_nodes=3&wait_for_status=green"; do sleep 1; done
@@ -86,6 +90,22 @@ is_as_found() {
     [ "$(sql study.sqlite "SELECT changes, restarted FROM v_application WHERE variant = 'keep-alives' AND trial_id")" = \
         '{"transport.tcp.keep_idle":[null,"2"]}|3' ]
     rejoin verify study.sqlite
+}
+
+@test "a study whose hook restarts all nodes passes while an application opens and closes many indices" {
+    write_rolling_hook
+    service_plan 'kill, variant: [default, keep-alives]'
+    echo 'hooks: {apply: ./roll, env: [SERVICE, FIRST_PORT]}' >> plan.yml
+    "$E2E/many_indices" "127.0.0.1:$((FIRST_PORT + 1))" "127.0.0.1:$((FIRST_PORT + 2))" > steps 3>&- &
+    application=$!
+    run rejoin run plan.yml --yes --db study.sqlite --set order.interleave=false --set limits.gate=3m
+    echo "$output"
+    touch enough
+    sql study.sqlite "SELECT trial_id, detail FROM incident WHERE kind = 'health_red'"
+    [ "$status" -eq 0 ]
+    wait "$application"
+    grep -q opened steps
+    is_as_found
 }
 
 # In the URLs and for ssh, each node is the host NODE.localhost.

@@ -8,7 +8,7 @@
  * capital letter means that the index is initializing. */
 static void add_responses(struct red_tally *tally, const char *responses)
 {
-	int64_t now_us = US_PER_S;
+	int64_t now_us = 100 * US_PER_S;
 
 	for (const char *at = responses; *at; at += *at == ' ', now_us += US_PER_S) {
 		json_auto_t *indices = json_object();
@@ -52,12 +52,17 @@ static void an_index_may_wait_for_its_turn(void **state)
 	assert_stuck("Abc Abc Abc Abc Bc Bc Bc Bc C", NULL, "");
 	/* b has had its whole turn between two responses. */
 	assert_stuck("Abc Abc Abc Abc C", NULL, "");
+	/* Each response falls between two batches, as happens on a real server. */
+	assert_stuck("abcdefghijklmnopqrst ijklmnopqrst qrst qrst", NULL, "");
+	/* a has several shards, and no shard is initializing between two of them. */
+	assert_stuck("Ab Ab ab Ab Ab B", NULL, "");
 }
 
 static void an_initializing_index_hides_no_other(void **state)
 {
 	assert_stuck("Ab Ab Ab Ab A A", NULL, "b");
 	assert_stuck("Abc Bc c c c", NULL, "c");
+	assert_stuck("abc bc bc bc", NULL, "bc");
 	/* The indices that finish are replaced, so the number does not fall. */
 	assert_stuck("Az Bz Cz Dz Ez Fz Gz Hz Iz Jz Kz Lz Mz Nz Oz Pz", NULL, "z");
 }
