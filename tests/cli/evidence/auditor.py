@@ -151,13 +151,23 @@ def scatter_times(db, rng):
 
 def keep_members(db, rng):
     """Makes the faults pauses, in some of which the node never left the cluster."""
-    db.execute("UPDATE session SET tool_version = '2.1.0'")
     db.execute("UPDATE arm SET fault = 'pause'")
     for trial, in db.execute("SELECT trial_id FROM trial").fetchall():
         if rng.random() < 0.4:
             db.execute("UPDATE trial SET joins = ? WHERE trial_id = ?", (rng.choice([0, 0, 1]), trial))
             db.execute("UPDATE metric SET lo_us = 0, hi_us = 9000, censored = -1"
                        " WHERE trial_id = ? AND metric = 'rejoin'", (trial,))
+    db.commit()
+
+
+def drop_times(db, rng):
+    """Deletes some times of one trial, which may have had no election."""
+    trial, = rng.choice(db.execute("SELECT trial_id FROM trial").fetchall())
+    for metric, in db.execute("SELECT DISTINCT metric FROM metric ORDER BY 1").fetchall():
+        if rng.random() < 0.5:
+            db.execute("DELETE FROM metric WHERE trial_id = ? AND metric = ?", (trial, metric))
+    if rng.random() < 0.5:
+        db.execute("UPDATE trial SET term_after = NULL WHERE trial_id = ?", (trial,))
     db.commit()
 
 
@@ -208,7 +218,10 @@ def compare_bounds(n):
                         f"--trials={n_trials}", "--warmup=0", f"--failed={rng.choice([0, 0, 1])}",
                         f"--censored={rng.randint(0, 3)}"], check=True)
         db = sqlite3.connect(path)
+        db.execute("UPDATE session SET tool_version = '2.2.0'")  # gate --require has the latest rules.
         scatter_times(db, rng)
+        if seed % 2:
+            drop_times(db, rng)
         if seed % 3 == 2:
             keep_members(db, rng)
         faulted = [trial for trial, in db.execute("SELECT DISTINCT trial_id FROM step")]

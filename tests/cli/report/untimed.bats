@@ -1,5 +1,5 @@
 #!/usr/bin/env bats
-# What reports and gate make of a failover that never ended, and of a node that never left the cluster.
+# What reports and gate make of a failover that never ended, a time that was not measured, and a node that never left.
 # cli/evidence/released.bats has the verdicts.
 # shellcheck disable=SC2154 # run sets status and output
 
@@ -46,10 +46,48 @@ lose_zones() {
     [ "$(judged spared 'failover.max<3s')" = 'undecided 0' ]
 }
 
+@test "an election that was not timed may have had any length" {
+    # The election outlasts the shorter pause.
+    drill late election=5 factors.fault=pause 'factors.for=[1s,6s,20s]'
+    for time in detection reelection agreement lasting; do
+        [ "$(judged late "$time.max<1m" --by fault)" = 'undecided 1' ]
+    done
+    rejoin gate late.sqlite --by fault --require 'lasting.max<1m' | grep 'unknown in 1 trial'
+    [ "$(judged late 'lasting.max<1s' --by fault)" = 'fail 1' ]
+    [ "$(judged late 'lasting.min<1m' --by fault)" = 'pass 1' ]
+    [ "$(judged late 'lasting.min>1s' --by fault)" = 'undecided 1' ]
+    [ "$(judged late 'lasting.max<1m' --by fault --where for=1s,for=20s)" = 'pass 1' ]
+}
+
+@test "the rejoin is unknown if one node came back before the other had exited" {
+    simulate --script > early.txt << END
+$ cluster nodes=5 exit=3 boot=0.3 supervised
+$ after 0.1 stop node n1 kill
+$ run order.seed=1 trials=2 factors.target=2 allow=[quorum_loss,unavailable_indices]
+$ sql VACUUM INTO '$PWD/early.sqlite'
+END
+    for time in boot rejoin rejoin_all green; do
+        [ "$(judged early "$time.max<1m")" = 'undecided 1' ]
+    done
+    [ "$(judged early 'node_away.max<1m')" = 'pass 2' ]
+}
+
+@test "a trial needs no time of something that did not happen" {
+    drill all '' 'factors.fault=[stop,pause,noop]' 'factors.target=[master,non_master]' limits.noop=1s
+    [ "$(judged all 'shutdown.max<1m' --by size --where fault=stop,fault=pause)" = 'pass 2' ]
+    for time in detection reelection agreement spread lasting failover boot; do
+        [ "$(judged all "$time.max<1m" --by size --where fault=stop,fault=pause)" = 'pass 2' ]
+    done
+    [ "$(judged all 'failover.max<1m' --by fault)" = 'pass 1, pass 1' ]
+    lose_zones zones
+    [ "$(judged zones 'recovery.max<1m')" = 'pass 1' ]
+    [ "$(judged zones 'spread.max<1m')" = 'pass 1' ]
+}
+
 # n_rejoins NAME: how many rejoin times each set-up has
 n_rejoins() { rejoin summary "$1.sqlite" --metric rejoin --format json | jq '.. | objects | select(.metric? == "rejoin") | .n' | xargs; }
 
-@test "a node that never left the cluster has no rejoin time, and meets any upper limit" {
+@test "a node that never left the cluster has no rejoin time, and an upper limit passes if no node left" {
     # Without a quorum, the cluster removes no node.
     drill paused '' factors.fault=pause 'factors.target=[master,majority]' trials=3 limits.quorum_loss=2s \
         'allow=[quorum_loss,unavailable_indices]'
@@ -57,8 +95,15 @@ n_rejoins() { rejoin summary "$1.sqlite" --metric rejoin --format json | jq '.. 
     rejoin summary paused.sqlite | grep 'In 3 trials, the node never left the cluster'
     [ "$(judged paused 'rejoin.max<1ms')" = 'undecided 3, pass 3' ]
     [ "$(judged paused 'rejoin.min>1m')" = 'fail 3, undecided 0' ]
-    [ "$(judged paused 'rejoin.median<1m' --by fault)" = 'pass 6' ]
-    [ "$(judged paused 'rejoin.max<1ms' --by fault)" = 'undecided 6' ]
+    [ "$(judged paused 'rejoin.p99<1m')" = 'undecided 3, pass 3' ]
+    [ "$(judged paused 'rejoin.max<1m' --by fault)" = 'pass 3' ]
+}
+
+@test "nodes that never left do not lower a percentile of the rejoin" {
+    drill mixed boot=12 'factors.fault=[stop,pause,partition]' factors.for=2s trials=6
+    [ "$(judged mixed 'rejoin.median<5s' --by size)" = 'fail 6' ]
+    [ "$(judged mixed 'rejoin.min<5s' --by size)" = 'fail 6' ]
+    [ "$(judged mixed 'rejoin.median<20s' --by size)" = 'pass 6' ]
 }
 
 @test "several victims that are never removed have no rejoin time, but restarted ones have" {
