@@ -65,12 +65,12 @@ static bool is_contradicted(const uint8_t *last, int node)
 	return has_other;
 }
 
-int64_t red_health_us(const sample_rows *samples, const health_rows *healths, const bool *is_victim,
-		      int64_t from_us)
+struct red_health red_health_find(const sample_rows *samples, const health_rows *healths,
+				  const bool *is_victim, int64_t from_us)
 {
 	int64_t red_since_us[TRACK_MAX_NODES] = {0}; /* 0: its last poll does not count */
 	uint8_t last[TRACK_MAX_NODES];
-	int64_t longest_us = 0;
+	struct red_health red = {0};
 
 	memset(last, HEALTH_NONE, sizeof last);
 	vec_for (poll, healths) {
@@ -82,15 +82,26 @@ int64_t red_health_us(const sample_rows *samples, const health_rows *healths, co
 		if (poll->status == HEALTH_NONE)
 			continue;
 		if (poll->status != HEALTH_RED || poll->done_us < from_us ||
-		    is_contradicted(last, poll->node) || !had_master(samples, poll))
+		    is_contradicted(last, poll->node) || !had_master(samples, poll)) {
 			*since_us = 0;
-		else if (!*since_us)
+			continue;
+		}
+		if (!*since_us)
 			*since_us = poll->done_us;
-		else
-			longest_us =
-				track_max(longest_us, poll->done_us - poll->took_us - *since_us);
+
+		int64_t length_us = poll->done_us - poll->took_us - *since_us;
+
+		if (length_us > 0 && !red.longest_us)
+			red.began_us = *since_us;
+		red.longest_us = track_max(red.longest_us, length_us);
 	}
-	return longest_us;
+	return red;
+}
+
+int64_t red_health_us(const sample_rows *samples, const health_rows *healths, const bool *is_victim,
+		      int64_t from_us)
+{
+	return red_health_find(samples, healths, is_victim, from_us).longest_us;
 }
 
 char *red_health_text(int64_t red_us)

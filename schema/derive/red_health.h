@@ -10,9 +10,17 @@
 
 #include "schema/types/rows.h"
 
-/* Returns for how long health was red at least, in microseconds; 0: that was not seen. Both lists
- * are sorted by done_us. Polls that were done before from_us do not count. Victims, which may be
- * cut off, are not believed. */
+struct red_health {
+	int64_t longest_us; /* for how long health was red at least; 0: that was not seen */
+	int64_t began_us;   /* done_us of the poll that began the first such period */
+};
+
+/* Both lists are sorted by done_us. Of a sample's view, only the master and the term are read.
+ * Polls that were done before from_us do not count. Victims, which may be cut off, are not
+ * believed. */
+struct red_health red_health_find(const sample_rows *samples, const health_rows *healths,
+				  const bool *is_victim, int64_t from_us);
+/* The same, but returns only longest_us. */
 int64_t red_health_us(const sample_rows *samples, const health_rows *healths, const bool *is_victim,
 		      int64_t from_us);
 
