@@ -531,3 +531,14 @@ enum loop_end loop_wait(struct loop *loop, bool (*done)(void *arg), void *arg, i
 	loop_timer_stop(loop, &deadline);
 	return end;
 }
+
+enum loop_end loop_wait_for(struct loop *loop, bool (*done)(void *arg), void *arg, int64_t limit_us,
+			    bool interruptible)
+{
+	int64_t begun_us = clock_us();
+	enum loop_end end = loop_wait(loop, done, arg, begun_us + limit_us, interruptible);
+
+	if (end != LOOP_DEADLINE || loop->stalled_us <= begun_us)
+		return end;
+	return loop_wait(loop, done, arg, loop->stalled_us + limit_us, interruptible);
+}

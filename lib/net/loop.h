@@ -85,5 +85,9 @@ void loop_process_unwatch(struct loop *loop, struct loop_process *process); /* N
 enum loop_end { LOOP_DONE, LOOP_DEADLINE, LOOP_INTERRUPTED };
 enum loop_end loop_wait(struct loop *loop, bool (*done)(void *arg), void *arg, int64_t deadline_us,
 			bool interruptible);
+/* The same with a limit from now on. If the loop has stood still and the limit has expired, done
+ * had no fair chance, so the limit begins once more. */
+enum loop_end loop_wait_for(struct loop *loop, bool (*done)(void *arg), void *arg, int64_t limit_us,
+			    bool interruptible);
 
 #endif

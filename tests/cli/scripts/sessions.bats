@@ -29,3 +29,6 @@ load transcript.bash
 
 # bats test_tags=thorough
 @test "watch" { has_transcript watch; }
+
+# bats test_tags=thorough
+@test "stalls and rejected credentials outside trials" { has_transcript own_trouble; }
