@@ -12,4 +12,12 @@ void changes_send_probe(struct trial *trial);
  * was accepted. */
 bool changes_ask(struct trial *trial, int node, int64_t timeout_us);
 
+/* ---- questions: they change nothing ---- */
+
+/* True if the trial times an update, and the cluster has not accepted one yet. */
+bool changes_lack_acceptance(const struct trial *trial);
+/* True from the loss of the master until its successor is agreed on and has accepted an update, or
+ * the fault is undone. */
+bool changes_is_failover_being_timed(const struct trial *trial);
+
 #endif

@@ -71,11 +71,19 @@ static bool contains(const struct stored_time *time, int64_t true_us)
 
 /* ---- the times of a plain trial ---- */
 
+static bool is_unsteady(const struct stored_time *time)
+{
+	int64_t election_us = sim->events[EVENT_ELECTION].began_us;
+
+	return sim->happened & UNSTEADY_EVENTS ||
+	       (election_us > time->fault_us - POLL_US && election_us < time->end_us);
+}
+
 /* One node was lost, and nothing else has changed the cluster. So it is clear which moment is
  * meant. In other trials, any of the right kind will do. */
 static bool is_plain(const struct stored_time *time)
 {
-	if (time->victim == NO_NODE || sim->happened & UNSTEADY_EVENTS)
+	if (time->victim == NO_NODE || is_unsteady(time))
 		return false;
 	return !time->stopped_us && !time->is_late;
 }
@@ -394,7 +402,7 @@ static void count_from_arrival(struct stored_time *time)
 	time->is_of_arrival = true;
 	if (has_refused_before_fault(time))
 		time->lo_us = 0;
-	if (time->victim == NO_NODE || sim->happened & UNSTEADY_EVENTS)
+	if (time->victim == NO_NODE || is_unsteady(time))
 		return;
 	if (arrival_us > time->end_us ||
 	    first_us(time, KIND(ELECTION), time->fault_us) < arrival_us)
