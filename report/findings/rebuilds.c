@@ -174,10 +174,14 @@ static void say_unfinished_rebuild(struct finding_writer *w)
 
 void rebuilds_add_findings(struct finding_writer *w)
 {
-	if (!model_has_rebuilds(w->model))
-		return;
-	say_result(w);
-	say_unfinished_rebuild(w);
+	bool has_rebuilds = model_has_rebuilds(w->model);
+
+	if (has_rebuilds) {
+		say_result(w);
+		say_unfinished_rebuild(w);
+	}
+	/* Any drill can lose contact. */
 	for (size_t i = 0; i < sizeof remarks / sizeof *remarks; i++)
-		say_remark(w, &remarks[i]);
+		if (has_rebuilds || remarks[i].kind == INCIDENT_NO_CONTACT)
+			say_remark(w, &remarks[i]);
 }
