@@ -1,5 +1,15 @@
 #include "schema/derive/derive.h"
 
+/* Finds the gaps in rejoin's contact with the cluster. The caller frees them with vec_done. */
+static time_spans find_contact_gaps(const struct trial_rows *rows)
+{
+	time_spans gaps = {0};
+
+	if (rows->version >= SINCE_REQUESTS_IN_GAPS && rows->has[INCIDENT_NO_CONTACT])
+		watch_gaps_find_unseen(rows, 0, &gaps);
+	return gaps;
+}
+
 /* ---- the write probe ---- */
 
 static int64_t write_sent_us(const struct trial_rows *rows, const struct write_row *write)
@@ -59,6 +69,37 @@ bool client_times_write_gap(const struct trial_rows *rows, int64_t fault_us,
 	return true;
 }
 
+/* Returns the longest part of this time in which rejoin's writes could reach the cluster. */
+static int64_t longest_contact_us(const time_spans *gaps, int64_t from_us, int64_t to_us)
+{
+	int64_t longest_us = 0;
+
+	vec_for (gap, gaps) {
+		longest_us = track_max(longest_us, track_min(gap->lo_us, to_us) - from_us);
+		from_us = track_max(from_us, gap->hi_us + CONTACT_RETURNING_US);
+	}
+	return track_max(longest_us, to_us - from_us);
+}
+
+/* Returns for how long the cluster itself has certainly acknowledged no write. */
+static int64_t certain_write_gap_us(const struct trial_rows *rows, const time_spans *gaps,
+				    int64_t fault_us)
+{
+	int64_t longest_us = 0, last_us = fault_us;
+
+	vec_for (write, &rows->writes) {
+		if (write->outcome != SAMPLE_OK)
+			continue;
+		int64_t done_us = write_done_us(rows, write);
+
+		if (done_us > fault_us)
+			longest_us =
+				track_max(longest_us, longest_contact_us(gaps, last_us, done_us));
+		last_us = done_us;
+	}
+	return track_max(longest_us, longest_contact_us(gaps, last_us, rows->write_end_us));
+}
+
 static void add_write_gap(const struct trial_rows *rows, struct derived *to)
 {
 	const struct track_steps *steps = track_steps(to->track);
@@ -66,6 +107,13 @@ static void add_write_gap(const struct trial_rows *rows, struct derived *to)
 
 	if (!client_times_write_gap(rows, steps->fault_issued_us, &gap))
 		return;
+	vec_auto time_spans gaps = find_contact_gaps(rows);
+
+	if (gaps.n)
+		gap.lo_us = track_min(gap.lo_us,
+				      certain_write_gap_us(rows, &gaps, steps->fault_issued_us));
+	if (gaps.n && !gap.lo_us && gap.censored == CENSORED_NOT)
+		gap = metric_value_at_most(METRIC_WRITE_GAP, ORIGIN_OWN, gap.hi_us);
 	/* Without a fault, it is a noise floor like the other metrics. */
 	if (steps->noop && gap.censored == CENSORED_NOT)
 		gap = metric_value_at_most(METRIC_WRITE_GAP, ORIGIN_OWN, gap.hi_us);
@@ -128,6 +176,19 @@ static int64_t first_answer_us(const struct trial_rows *rows, const struct chang
 	return last->done_us;
 }
 
+/* The cluster may have worked again as soon as rejoin lost contact. Returns how long the outage is
+ * known to have lasted by then; INT64_MAX: no gap began before until_us. */
+static int64_t outage_before_gap_us(const struct trial_rows *rows, struct interval outage,
+				    int64_t until_us)
+{
+	vec_auto time_spans gaps = find_contact_gaps(rows);
+
+	vec_for (gap, &gaps)
+		if (gap->lo_us < until_us && gap->hi_us > outage.lo_us)
+			return track_max(0, gap->lo_us - outage.hi_us);
+	return INT64_MAX;
+}
+
 /* Returns the time until a change was acknowledged. It ends when the answer comes. It could have
  * been shorter by as much as the stop, the request or the reading of its answer was delayed. */
 static struct metric_value time_until_usable(const struct trial_rows *rows,
@@ -139,10 +200,11 @@ static struct metric_value time_until_usable(const struct trial_rows *rows,
 	int64_t lo_us = stall_earliest_end_us(rows, last->sent_us, first_answer_us(rows, last)) -
 			outage.hi_us;
 
+	if (last->acked && rows->version >= SINCE_LATE_POLLS)
+		lo_us -= request_delay_us(rows, to);
+	lo_us = track_min(lo_us, outage_before_gap_us(rows, outage, last->done_us));
 	if (!last->acked)
 		return metric_value_at_least(METRIC_USABLE, ORIGIN_FAULT_ISSUED, lo_us);
-	if (rows->version >= SINCE_LATE_POLLS)
-		lo_us -= request_delay_us(rows, to);
 	/* A delayed stop may have reached the node only just before the answer. */
 	if (outage.hi_us != outage.lo_us && lo_us <= 0)
 		return metric_value_at_most(METRIC_USABLE, ORIGIN_FAULT_ISSUED, hi_us);

@@ -70,6 +70,9 @@ int64_t stall_earliest_end_us(const struct trial_rows *rows, int64_t begun_us, i
 /* The times that clients feel. The write probe indexes documents at a fixed rate, and
  * the change probe asks for a change of the cluster state once there is a new master. */
 
+/* After a gap in the contact, a request that was sent before may need this long to get through. */
+constexpr int64_t CONTACT_RETURNING_US = 5'000'000;
+
 /* Adds "write gap" and "works again", for the probes that ran. Call it after replay_trial. */
 void client_times_add_metrics(const struct trial_rows *rows, struct derived *to);
 
@@ -96,10 +99,10 @@ void watch_times_read(const struct trial_rows *rows, struct derived *to);
  * caller frees both with vec_done. */
 void watch_gaps_find(const struct trial_rows *rows, master_gaps *ret_gaps,
 		     master_gaps *ret_absences);
-/* Finds the periods of WATCH_SILENCE_US or more in which no node responded. A period is left out if
- * only restarted nodes respond after it, because the cluster was then really down. The caller frees
- * ret with vec_done. */
-void watch_gaps_find_unseen(const struct trial_rows *rows, time_spans *ret);
+/* Finds the periods of least_us or more in which no node responded, also in a drill. A period is
+ * left out if only restarted nodes respond after it, because the cluster was then really down. The
+ * caller frees ret with vec_done. */
+void watch_gaps_find_unseen(const struct trial_rows *rows, int64_t least_us, time_spans *ret);
 
 /* ---- log_times.c ----------------------------------------------------------------------------- */
 

@@ -101,7 +101,7 @@ void watch_gaps_find(const struct trial_rows *rows, master_gaps *ret_gaps,
 	gaps_find_absences(&changes, end_us, ret_absences);
 }
 
-void watch_gaps_find_unseen(const struct trial_rows *rows, time_spans *ret)
+void watch_gaps_find_unseen(const struct trial_rows *rows, int64_t least_us, time_spans *ret)
 {
 	const struct sample_row *last_response[TRACK_MAX_NODES] = {}, *latest = nullptr;
 	bool responds[TRACK_MAX_NODES] = {};
@@ -114,8 +114,7 @@ void watch_gaps_find_unseen(const struct trial_rows *rows, time_spans *ret)
 		int node = sample->node;
 		const struct sample_row *before = last_response[node];
 
-		if (latest && !n_responding &&
-		    sample->done_us - latest->done_us >= WATCH_SILENCE_US) {
+		if (latest && !n_responding && sample->done_us - latest->done_us >= least_us) {
 			before_period = latest;
 			period.lo_us = rows->base_us + latest->done_us - latest->took_us;
 			period.hi_us = rows->base_us + sample->done_us;

@@ -110,7 +110,7 @@ static void measure_each_gap(const struct trial_rows *rows, struct interval firs
 
 	watch_gaps_find(rows, &window.gaps, &window.absences);
 	if (rows->version >= SINCE_LOST_CONTACT)
-		watch_gaps_find_unseen(rows, &window.unseen);
+		watch_gaps_find_unseen(rows, WATCH_SILENCE_US, &window.unseen);
 	drop_invalid_metrics(values, &window);
 	if (window.gaps.n) {
 		vec_push(values, longest_of(METRIC_LASTING, &window.gaps, &window));

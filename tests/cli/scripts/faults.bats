@@ -14,6 +14,9 @@ load transcript.bash
 # bats test_tags=thorough
 @test "what happens outside the trials" { has_transcript monitor; }
 
+# bats test_tags=thorough
+@test "gaps in which rejoin reaches no node" { has_transcript contact; }
+
 @test "when the outage begins" { has_transcript onset; }
 
 @test "the firewall table of a dead machine or a partition" { has_transcript firewall; }
