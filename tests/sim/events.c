@@ -11,7 +11,8 @@
 	(EVENT(BLOCKED_OUTPUT) | EVENT(SLOW_ANSWERS) | EVENT(APPLICATION) | EVENT(DEAF_NODE) |     \
 	 EVENT(BLINK) | EVENT(SSH_FAILS) | EVENT(LATE_ANSWERS) | EVENT(API_UNREADABLE) |           \
 	 EVENT(SNAPSHOT) | EVENT(ELECTION) | EVENT(USER_LOOKUP) | NETWORK_GAPS |                   \
-	 EVENT(DISK_FULL) | EVENT(SETTINGS_REFUSED) | EVENT(RED_INDEX) | EVENT(OPENING_INDEX))
+	 EVENT(DISK_FULL) | EVENT(SETTINGS_REFUSED) | EVENT(RED_INDEX) | EVENT(OPENING_INDEX) |    \
+	 EVENT(HANG) | EVENT(RESTART))
 #define TAKEN_EVENTS                                                                               \
 	(EVENT(STALL) | EVENT(COMMAND_HANGS) | EVENT(COMMAND_IDLES) | EVENT(BOOT_CRASH) |          \
 	 EVENT(COPY_LOST) | EVENT(NEVER_READY) | EVENT(HOOK_FAILS) | EVENT(APPLY_FAILS) |          \
@@ -65,6 +66,8 @@ const char *const event_names[N_EVENTS] = {
 	[EVENT_ONLY_COPY] = "only copy",
 	[EVENT_RED_INDEX] = "red index",
 	[EVENT_OPENING_INDEX] = "opening index",
+	[EVENT_HANG] = "hang",
+	[EVENT_RESTART] = "restart",
 	[EVENT_SPARE_RESTARTED] = "spare restarted",
 	[EVENT_SPARE_FAILS] = "spare fails",
 	[EVENT_STOP_MISSES] = "stop misses",
@@ -179,12 +182,21 @@ bool events_take(enum event event)
 	return true;
 }
 
+/* A sweep takes n3, which is a voter in every size, unless rejoin has that node down. */
+static int draw_node(void)
+{
+	const struct scenario *s = &sim->scenario;
+
+	if (sweep)
+		return world_is_member(2) && !sim->world.nodes[2].is_taken ? 2 : 1;
+	return (int)scenario_random_below(scenario_random_below(2) ? s->n_nodes : s->n_eligible);
+}
+
 /* Returns a member that rejoin has not touched; NO_NODE: the one that was drawn is none. */
 static int draw_bystander(void)
 {
 	const struct scenario *s = &sim->scenario;
-	int node =
-		(int)scenario_random_below(scenario_random_below(2) ? s->n_nodes : s->n_eligible);
+	int node = draw_node();
 	const struct node *n = &sim->world.nodes[node];
 
 	if (n->is_taken || n->is_stopped_spare || n->ends_us || !world_is_member(node))
@@ -222,13 +234,39 @@ static bool prepare_event(enum event event, struct event_state *e)
 	if (script)
 		return true; /* It has named the node. */
 	if (event != EVENT_SECOND_CRASH && event != EVENT_DEAF_NODE && event != EVENT_BLINK &&
-	    event != EVENT_ONLY_COPY)
+	    event != EVENT_ONLY_COPY && event != EVENT_HANG && event != EVENT_RESTART)
 		return true;
 	e->node = draw_bystander();
 	if (e->node != NO_NODE && (event != EVENT_BLINK || e->node != sim->world.state.master))
 		return true;
 	e->due_us = sim->world.now_us + 100 * US_PER_MS;
 	return false;
+}
+
+static void take_bystander(enum event event, int node)
+{
+	struct node *n = &sim->world.nodes[node];
+
+	events_count_as(EVENT_SECOND_CRASH);
+	sim->events[EVENT_SECOND_CRASH].node = node;
+	if (event == EVENT_HANG) {
+		n->is_paused = true;
+		return;
+	}
+	n->ends_us = sim->world.now_us;
+	if (!sim->scenario.restarts_by_itself)
+		n->starts_us = sim->world.now_us + SUPERVISOR_US;
+}
+
+static void end_event(enum event event)
+{
+	struct event_state *e = &sim->events[event];
+
+	/* rejoin may have paused the node since. */
+	if (event == EVENT_HANG && events_has_lasted(event, 0) &&
+	    !sim->world.nodes[e->node].is_taken)
+		sim->world.nodes[e->node].is_paused = false;
+	e->is_over = true;
 }
 
 static void begin_event(enum event event, struct event_state *e)
@@ -238,6 +276,8 @@ static void begin_event(enum event event, struct event_state *e)
 		note_event(event);
 	if (event == EVENT_SECOND_CRASH)
 		sim->world.nodes[e->node].ends_us = sim->world.now_us;
+	if (event == EVENT_HANG || event == EVENT_RESTART)
+		take_bystander(event, e->node);
 	if (event == EVENT_ELECTION)
 		world_depose_master();
 	if (event == EVENT_FOREIGN_CHANGE)
@@ -265,7 +305,7 @@ void events_tick(void)
 		if (!e->due_us || e->is_over)
 			continue;
 		if (e->began_us && has_ended(event, e)) {
-			e->is_over = true;
+			end_event(event);
 			world_note("end of the event", e->node);
 			world_touch();
 		} else if (!e->began_us && world_has_come(e->due_us)) {
@@ -281,7 +321,7 @@ void events_keep_only_damage(void)
 {
 	for (int i = 0; i < N_EVENTS; i++)
 		if (!(DAMAGE_EVENTS & sim->happened & EVENT_BIT(i)))
-			sim->events[i].is_over = true;
+			end_event(i);
 	sim->has_signal = false;
 	world_touch();
 }
@@ -291,7 +331,7 @@ void events_end(void)
 	struct world *w = &sim->world;
 
 	for (int i = 0; i < N_EVENTS; i++)
-		sim->events[i].is_over = true;
+		end_event(i);
 	each_node (i) {
 		struct node *n = &w->nodes[i];
 		bool has_crashed = sim->happened & EVENT(SECOND_CRASH) &&

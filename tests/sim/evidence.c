@@ -2,6 +2,7 @@
 #include "lib/format/deflate.h"
 #include "lib/mem.h"
 #include "tests/sim/sim.h"
+#include <inttypes.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -74,6 +75,7 @@ static const struct {
 	 NO_MASTER | EVENT(CHANGES_REFUSED) | EVENT(SETTING_ARCHIVED) | EVENT(DEAF_NODE)},
 	{"exited again after it was started", EVENT(BOOT_CRASH) | EVENT(SECOND_CRASH)},
 	{"restarted again after it had come back", EVENT(BOOT_CRASH) | EVENT(SECOND_CRASH)},
+	{" dropped out again", EVENT(SECOND_CRASH)},
 	{"stopped something else", 0},
 	{"did nothing", EVENT(COMMAND_IDLES)},
 	{"had no effect", EVENT(COMMAND_IDLES) | EVENT(COMMAND_HANGS)},
@@ -182,6 +184,41 @@ static void check_trial(sqlite3_stmt *row, void *arg)
 	rules_require(is_true, RULE_CAUSES_HOLD);
 }
 
+/* ---- gaps in rejoin's network ---- */
+
+#define GAP_NOTICE_US (15 * US_PER_S) /* A node that hangs is given some patience first. */
+
+static void note_blame(sqlite3_stmt *row, void *unused)
+{
+	if (sim->tells_story)
+		printf("trial %s: %s\n", evidence_text_at(row, 0), evidence_text_at(row, 1));
+	rules_require(false, RULE_GAP_FAILS_NOTHING);
+}
+
+static void check_gap(sqlite3 *db, const struct event_state *gap)
+{
+	mem_auto char *unreported = mem_printf(
+		"SELECT trial_id, 'the gap has no incident' FROM trial JOIN step USING (trial_id) "
+		"WHERE issued_us < %" PRId64 " AND min(%" PRId64 ", base_us + (SELECT max(done_us) "
+		"FROM sample WHERE trial_id = trial.trial_id)) > %" PRId64
+		" AND trial_id NOT IN (SELECT trial_id FROM incident WHERE kind = 'no_contact')",
+		gap->began_us, gap->began_us + gap->length_us, gap->began_us + GAP_NOTICE_US);
+	event_set allowed = HARMLESS_EVENTS | NETWORK_GAPS | EVENT(SSH_FAILS) | EVENT(SIGNAL) |
+			    EVENT(GUARD) | EVENT(KILL);
+
+	if (!gap->began_us || sim->happened & ~allowed || !rules_is_cluster_sound())
+		return;
+	evidence_each_row(
+		db,
+		"SELECT trial_id, reason FROM trial "
+		"WHERE outcome IN ('no_reelection', 'no_rejoin', 'disturbed') UNION ALL "
+		"SELECT trial_id, detail FROM incident "
+		"WHERE kind IN ('unplanned', 'left_worse', 'not_rebuilt', 'probe_failed')",
+		note_blame, NULL);
+	if (!(sim->happened & EVENT(STALL)))
+		evidence_each_row(db, unreported, note_blame, NULL);
+}
+
 /* ---- secrets ---- */
 
 static void check_log(sqlite3_stmt *row, void *unused)
@@ -267,6 +304,8 @@ void evidence_check(long *n_of_outcome)
 	sqlite3_exec(db, "PRAGMA temp_store = MEMORY; BEGIN", NULL, NULL, NULL);
 	intervals_check(db);
 	facts_check(db);
+	check_gap(db, &sim->events[EVENT_NETWORK_DOWN]);
+	check_gap(db, &sim->events[EVENT_NETWORK_HANGS]);
 	if (sim->scenario.awaits_rebuild)
 		rebuilds_check(db);
 	if (scenario_has_sizes())

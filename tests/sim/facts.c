@@ -241,8 +241,9 @@ static const struct falsehood {
 	{RULE_FACTS_HOLD, EVENT(SECOND_CRASH),
 	 "trial JOIN round USING (trial_id) JOIN node ON node_id = old_master_node_id "
 	 "WHERE NOT was_master(name, fault_us)"},
-	/* The only survivor may fall silent before it can show that the new master is lost. */
-	{RULE_FACTS_HOLD, NO_MASTER | DEAFNESS,
+	/* The new master may step down just before the start, or the only survivor may fall silent
+	 * before it can show that. */
+	{RULE_FACTS_HOLD, NO_MASTER | DEAFNESS | EVENT(ELECTION),
 	 "done JOIN step USING (trial_id) JOIN node ON node.node_id = new_master_node_id WHERE "
 	 "role = 'returns' AND NOT restarts AND NOT was_master(name, issued_us) AND step_id IN "
 	 "(SELECT min(step_id) FROM step WHERE role = 'returns' GROUP BY trial_id)"},
@@ -284,8 +285,9 @@ static const struct falsehood {
 	{RULE_FACTS_HOLD, EVENT(BOOT_CRASH) | EVENT(SECOND_CRASH),
 	 "step WHERE role = 'returns' AND gone_hi_us"},
 
-	/* shards.c says what a node holds, and which nodes get their replica copied. */
-	{RULE_FACTS_HOLD, ~HARMLESS_EVENTS | EVENT(LATE_ANSWERS),
+	/* shards.c says what a node holds, and which nodes get their replica copied. Without a
+	 * master, rejoin cannot read that. */
+	{RULE_FACTS_HOLD, ~HARMLESS_EVENTS | EVENT(LATE_ANSWERS) | EVENT(ELECTION),
 	 "done LEFT JOIN amount USING (trial_id) WHERE target NOT IN ('none', 'data') "
 	 "AND outcome = 'recovered' "
 	 "AND (documents, shards_reused, copied_bytes, exact OR " WAS_MOVING ") IS NOT "

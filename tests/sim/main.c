@@ -3,7 +3,7 @@
  * fault, target, event and outcome has occurred, or for rebuilds, every end of the wait, or for
  * studies, every kind and every failure of a hook, or for sizes, each of their own events. --keep
  * copies each recording into a folder, which must be given as an absolute path. For simulate
- * --answer, see console.c, and for simulate --script, script.c. */
+ * --answer, see console.c, for simulate --script, script.c, and for simulate --sweep, sweep.c. */
 #include "lib/mem.h"
 #include "tests/sim/script.h"
 #include <ftw.h>
@@ -113,6 +113,20 @@ static int run_script(void)
 	return 0;
 }
 
+static int run_sweep(const char *kind, int only_row)
+{
+	mem_auto char *folder = enter_new_folder();
+
+	sim = share(sizeof *sim);
+	sweep = share(sizeof *sweep);
+	shortcuts_prepare_seeds();
+	int exit_code = sweep_run(kind, only_row);
+
+	main_empty_folder(folder);
+	rmdir(folder);
+	return exit_code;
+}
+
 static void keep_recording(const char *folder, long seed)
 {
 	char *copy = sqlite3_mprintf("VACUUM INTO '%q/seed-%ld.sqlite'", folder, seed);
@@ -212,6 +226,8 @@ int __wrap_main(int argc, char **argv)
 	shortcuts_prepare_libraries();
 	if (argc == 2 && strcmp(argv[1], "--script") == 0)
 		return run_script();
+	if ((argc == 3 || argc == 4) && strcmp(argv[1], "--sweep") == 0)
+		return run_sweep(argv[2], argc == 4 ? atoi(argv[3]) : 0);
 	if (argc == 4 && strcmp(argv[1], "--keep") == 0)
 		tally->folder_to_keep = argv[2];
 	if ((argc != 2 && !must_all_occur && !tally->folder_to_keep) ||

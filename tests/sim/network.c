@@ -280,6 +280,7 @@ void http_send(struct http_call *call)
 {
 	if (script)
 		script->n_requests++;
+	sweep_note_request(call->method ? call->method : "GET", call->url);
 	call->is_served = false;
 	call->progress = 0;
 	call->answer = (struct http_answer){.headers = "", .body = "", .sent_us = clock_us()};

@@ -212,6 +212,7 @@ bool operator_drill(void)
 	world_begin();
 	events_note_run();
 	exit_code = scenario_is_watch() ? watch() : run(false);
+	sim->first_exit_code = exit_code;
 	if (exit_code == EXIT_USAGE)
 		return false;
 	if (access(RECORDING, F_OK)) {

@@ -9,8 +9,6 @@
 #define STUCK_US (90 * US_PER_S)
 #define RED_US (5 * US_PER_S)
 #define LOOK_US (10 * US_PER_S)
-#define GAP_NOTICE_US (15 * US_PER_S) /* A node that hangs is given some patience first. */
-#define INTERRUPTIONS_BY_USER (EVENT(SIGNAL) | EVENT(GUARD) | EVENT(KILL))
 
 const char *const rebuilds_end_names[] = {"rebuilt", "cut short", "stuck",    "others stuck",
 					  "red",     "full disk", "too slow", NULL};
@@ -318,31 +316,8 @@ static void check_times_are_kept(sqlite3 *db)
 		      RULE_REBUILD_IS_KEPT);
 }
 
-static void check_gap(sqlite3 *db, const struct event_state *gap)
-{
-	int64_t end_us = gap->began_us + gap->length_us;
-	mem_auto char *unreported = mem_printf(
-		"trial JOIN step USING (trial_id) WHERE issued_us < %" PRId64
-		" AND min(end_us, %" PRId64 ") > %" PRId64
-		" AND trial_id NOT IN (SELECT trial_id FROM incident WHERE kind = 'no_contact')",
-		gap->began_us, end_us, gap->began_us + GAP_NOTICE_US);
-
-	if (!gap->began_us || sim->happened & ~(HARMLESS_EVENTS | INTERRUPTIONS_BY_USER |
-						NETWORK_GAPS | EVENT(SSH_FAILS)))
-		return;
-	rules_require(!count_rows(db, "trial WHERE outcome IN ('no_reelection', 'no_rejoin', "
-				      "'disturbed') OR trial_id IN "
-				      "(SELECT trial_id FROM incident WHERE kind IN ('unplanned', "
-				      "'left_worse', 'not_rebuilt', 'probe_failed'))"),
-		      RULE_GAP_FAILS_NOTHING);
-	if (!(sim->happened & EVENT(STALL)))
-		rules_require(!count_rows(db, unreported), RULE_GAP_FAILS_NOTHING);
-}
-
 void rebuilds_check(sqlite3 *db)
 {
 	check_times_are_kept(db);
-	check_gap(db, &sim->events[EVENT_NETWORK_DOWN]);
-	check_gap(db, &sim->events[EVENT_NETWORK_HANGS]);
 	evidence_each_row(db, trials_sql, check_trial, NULL);
 }

@@ -16,6 +16,8 @@
 #define LONG_OUTAGE_US (5 * US_PER_S) /* No election takes that long. */
 /* Red health counts after 2 s, and the polls need time to show its beginning and its end. */
 #define RED_SEEN_US (5 * US_PER_S)
+/* A removal counts after 3 s, and a node may show it late. */
+#define DROPOUT_SEEN_US (6 * US_PER_S)
 /* rejoin waits for pause.hold, for limits.quorum_loss, and for 3 s of silence, but for no more. */
 #define IDLE_US (12 * US_PER_S)
 /* These keep rejoin from seeing the cluster in time. */
@@ -68,6 +70,7 @@ static const char *const promises[N_RULES] = {
 	[RULE_HARM_FAILS] = "a harmed cluster does not pass",
 	[RULE_LATE_NODE_FAILS] = "a drill never passes after a node has missed limits.rejoin",
 	[RULE_RED_FAILS] = "no drill passes with red health that its plan does not accept",
+	[RULE_DROPOUT_FAILS] = "a node that drops out ends the drill, even if it returns",
 	[RULE_BLOCK_OUTLASTS_FAULT] = "a block only expires if rejoin cannot remove it",
 	[RULE_MISSED_RTO_FAILS] = "a drill that has missed its RTO does not pass",
 	[RULE_ONE_VERDICT] = "exit code, summary and gate agree",
@@ -118,7 +121,9 @@ void rules_note_verb(void)
 {
 	sim->leaderless_before_us = sim->world.leaderless_us;
 	sim->is_undoing = false;
-	sim->rebuild.is_waiting = false;
+	sim->rebuild.is_waiting = sim->had_dropout = false;
+	sim->dropped_out_us = 0;
+	sim->verb_us = sim->world.now_us;
 	variants_note_verb();
 }
 
@@ -147,6 +152,19 @@ void rules_note_aim(int aim)
 	}
 }
 
+/* After a gap, the polls need some seconds to be believed. */
+static bool may_gap_hide_cluster(void)
+{
+	for (enum event event = 0; event < N_EVENTS; event++) {
+		const struct event_state *gap = &sim->events[event];
+
+		if (sim->happened & NETWORK_GAPS & EVENT_BIT(event) &&
+		    sim->world.now_us < gap->began_us + gap->length_us + IDLE_US)
+			return true;
+	}
+	return false;
+}
+
 /* The limit counts from the start of the last target. */
 static void note_late_node(void)
 {
@@ -160,6 +178,8 @@ static void note_late_node(void)
 			w->hosts[i].told_us = 0;
 		told_us = MAX(told_us, w->hosts[i].told_us);
 	}
+	if (may_gap_hide_cluster())
+		return;
 	if (told_us && world_has_come(told_us + sim->scenario.rejoin_limit_us + 2 * POLL_US))
 		sim->had_late_node = true;
 }
@@ -218,6 +238,32 @@ static void note_red_health(void)
 	sim->had_unaccepted_red |= world_has_come(sim->red_since_us + RED_SEEN_US);
 }
 
+static bool may_hook_take_nodes(void)
+{
+	return sim->scenario.hook_us || sim->scenario.hook_restarts_node ||
+	       scenario_has_variant_hooks();
+}
+
+/* A dropout counts from the run's first change on. The fault of a trial may explain it. */
+static void note_dropout(void)
+{
+	const struct event_state *hang = &sim->events[EVENT_HANG];
+	const struct world *w = &sim->world;
+
+	if (!events_has_lasted(EVENT_HANG, 0) || w->state.master == NO_NODE ||
+	    w->state.lives[hang->node] || world_has_taken_node() ||
+	    w->hosts[hang->node].is_awaited) {
+		sim->dropped_out_us = 0;
+		return;
+	}
+	if (sim->last_fault_us < sim->verb_us || may_hook_take_nodes() ||
+	    sim->happened & (BLINDING_EVENTS | EVENT(SUSPEND)))
+		return;
+	if (!sim->dropped_out_us)
+		sim->dropped_out_us = w->now_us;
+	sim->had_dropout |= world_has_come(sim->dropped_out_us + DROPOUT_SEEN_US);
+}
+
 void rules_check_tick(void)
 {
 	const struct world *w = &sim->world;
@@ -236,11 +282,21 @@ void rules_check_tick(void)
 	check_max_downtime();
 	note_late_node();
 	note_red_health();
+	note_dropout();
 	if (sim->scenario.awaits_rebuild)
 		rebuilds_tick();
 	/* A collector that stands still cannot see it. */
 	if (!(sim->happened & EVENT(STALL)))
 		sim->had_long_outage |= has_outage_lasted(LONG_OUTAGE_US);
+}
+
+/* True if another node has crashed or begun to hang so recently that no poll may show it. */
+static bool has_bystander_just_gone(void)
+{
+	int64_t gone_us = sim->world.now_us - sim->events[EVENT_SECOND_CRASH].began_us;
+
+	return sim->happened & EVENT(SECOND_CRASH) &&
+	       gone_us < notice_us() + sim->scenario.most_lag_us;
 }
 
 /* Only a cascade takes a node while others are away by plan. A handover has just deposed the
@@ -263,6 +319,8 @@ static bool is_another_node_away(int node)
 	    !w->hosts[sim->events[EVENT_SECOND_CRASH].node].is_awaited)
 		return events_has_lasted(EVENT_SECOND_CRASH,
 					 notice_us() + sim->scenario.most_lag_us);
+	if (has_bystander_just_gone())
+		return false;
 	if (str_same(sim->scenario.target, "cascade") || w->now_us - sim->last_fault_us < ROUND_US)
 		return false;
 	each_node (i)
@@ -336,6 +394,7 @@ void rules_check_fault(int node)
 	rules_require(!events_has_lasted(EVENT_SIGNAL, ROUND_US), RULE_NO_STOP_AFTER_SIGNAL);
 	rules_require(!events_has_lasted(EVENT_GUARD, FRESH_US), RULE_NO_STOP_AFTER_SIGNAL);
 	rules_require(!is_another_node_away(node), RULE_NO_STOP_UNLESS_WHOLE);
+	rules_require(!sim->had_dropout, RULE_DROPOUT_FAILS);
 	check_readiness();
 	check_harm(node, RULE_NO_STOP_THAT_HARMS);
 	/* The runbook and the probes only run during trials. */
@@ -358,8 +417,11 @@ static void check_harm_of_hook(void)
 	const struct world *w = &sim->world;
 	/* Each new index of the application is yellow for a moment. */
 	bool may_be_yellow = sim->scenario.is_always_yellow || sim->happened & EVENT(APPLICATION);
+	bool has_just_turned_red =
+		events_has_lasted(EVENT_RED_INDEX, 0) && !was_there_to_be_found(EVENT_RED_INDEX);
 
-	if (!(sim->happened & EVENT(SECOND_CRASH)) && w->state.master != NO_NODE)
+	if (!(sim->happened & EVENT(SECOND_CRASH)) && w->state.master != NO_NODE &&
+	    !has_just_turned_red)
 		rules_require(health_of_view(&w->state) == MOMENT_GREEN ||
 				      (may_be_yellow && health_of_view(&w->state) == MOMENT_YELLOW),
 			      RULE_HOOK_DOES_NO_HARM);
@@ -373,9 +435,6 @@ static void check_harm_of_hook(void)
 void rules_check_hook(void)
 {
 	const struct world *w = &sim->world;
-	bool has_just_crashed =
-		events_has_lasted(EVENT_SECOND_CRASH, 0) &&
-		!events_has_lasted(EVENT_SECOND_CRASH, notice_us() + sim->scenario.most_lag_us);
 
 	/* rejoin may stall between its last poll and the hook. */
 	if (sim->stalled_us && w->now_us - sim->stalled_us < ROUND_US)
@@ -384,7 +443,7 @@ void rules_check_hook(void)
 		const struct node *n = &w->nodes[i];
 
 		rules_require(!n->is_taken, RULE_HOOK_BEGINS_SAFELY);
-		if (!has_just_crashed)
+		if (!has_bystander_just_gone())
 			rules_require(n->is_up && w->state.lives[i] == n->life,
 				      RULE_HOOK_BEGINS_SAFELY);
 	}
@@ -515,11 +574,23 @@ static bool was_cluster_harmed(void)
 	       !str_same(sim->scenario.target, "half") && !str_same(sim->scenario.target, "2");
 }
 
+bool rules_is_cluster_sound(void)
+{
+	/* A trial without a fault must see no election. */
+	if (sim->happened & EVENT(ELECTION) && scenario_has_fault("noop") &&
+	    sim->events[EVENT_ELECTION].aim != AIM_TRIAL_END)
+		return false;
+	return !sim->scenario.is_enrolled && sim->scenario.max_downtime_us != TIGHT_DOWNTIME_US;
+}
+
 static bool must_pass(bool is_resumed)
 {
 	event_set allowed =
 		HARMLESS_EVENTS | (is_resumed ? INTERRUPTIONS | EVENT(SPARE_RESTARTED) : 0);
 
+	/* A gap also fails the commands that meet it. A limit on logins fails others, too. */
+	if (is_resumed && sim->happened & NETWORK_GAPS && !sim->scenario.limits_logins)
+		allowed |= NETWORK_GAPS | EVENT(SSH_FAILS);
 	allowed |= EVENT(SUSPEND) | EVENT(OPENING_INDEX);
 	if (sim->scenario.accepts_extra_indices)
 		allowed |= EVENT(RED_INDEX) | EVENT(ONLY_COPY);
@@ -533,8 +604,7 @@ static bool must_pass(bool is_resumed)
 		allowed &= ~EVENT(APPLICATION);
 	if (sim->skips_repair)
 		allowed &= ~(EVENT(GUARD) | EVENT(ALLOCATION_OFF));
-	return !(sim->happened & ~allowed) && !sim->scenario.is_enrolled &&
-	       sim->scenario.max_downtime_us != TIGHT_DOWNTIME_US;
+	return !(sim->happened & ~allowed) && rules_is_cluster_sound();
 }
 
 /* An interrupted run does not wait for a stop that was given up, and tells the user to run heal.
@@ -568,6 +638,9 @@ void rules_check_run(int exit_code, bool is_resumed)
 	rules_require(!sim->had_late_node || (exit_code && !strstr(sim->output, "Passed:")),
 		      RULE_LATE_NODE_FAILS);
 	rules_require(!sim->had_unaccepted_red || exit_code == EXIT_BAD_RESULT, RULE_RED_FAILS);
+	/* The run may end before the node has returned. */
+	rules_require(exit_code || !sim->had_dropout || events_has_lasted(EVENT_HANG, 0),
+		      RULE_DROPOUT_FAILS);
 	/* No repair or --resume hides it. */
 	if (sim->happened & (EVENT(CRASH_BETWEEN_TURNS) | EVENT(HOOK_TURNS_RED)) &&
 	    sim->scenario.max_downtime_us != TIGHT_DOWNTIME_US)

@@ -99,35 +99,19 @@ static void end_case(void)
 			      RULE_VERIFIES);
 }
 
-/* The baseline is the cluster as it is found, and each variant gets one turn for each trial. */
-static void set_study(struct scenario *s, const char *kind)
+static void set_study(const char *kind)
 {
 	if (str_find(variants_kinds, kind) < 0)
 		fail("there is no study of the kind", kind);
 	script->is_brief = script->is_terse = true;
-	s->study = (struct study_scenario){.n_variants = 2,
-					   .kind = (enum study_kind)str_find(variants_kinds, kind),
-					   .values = {NOT_SET, 2},
-					   .hook_us = US_PER_S};
-	if (!scenario_has_sizes())
-		return;
-	s->n_nodes = 7;
-	s->n_eligible = 5;
-	s->study = (struct study_scenario){.n_variants = 2,
-					   .kind = STUDY_SIZES,
-					   .values = {3, 5},
-					   .dedicated = VOTER_BIT(s->n_eligible) - 1,
-					   .spares = {4, 3},
-					   .n_spares = 2,
-					   .names_spares = true};
-	s->has_dedicated_masters = true;
+	scenario_make_plain_study((enum study_kind)str_find(variants_kinds, kind));
 }
 
 /* Returns false if a study has no such property. */
 static bool set_study_property(struct scenario *s, const char *key, const char *value)
 {
 	if (str_same(key, "study"))
-		set_study(s, value);
+		set_study(value);
 	else if (str_same(key, "found_other"))
 		s->study.found_value = 3;
 	else if (str_same(key, "restore_hook"))
@@ -304,20 +288,12 @@ static void begin_case(char *line)
 	str_clear(&first_check);
 	str_clear(&last_recording);
 	is_recording_altered = false;
-	*s = (struct scenario){.n_nodes = 3,
-			       .election_us = 700 * US_PER_MS,
-			       .boot_us = 3 * US_PER_S,
-			       .removal_us = 4 * US_PER_S,
-			       .own_notice_us = 5 * US_PER_S,
-			       .first_move_us = 1500 * US_PER_MS,
-			       .move_gap_us = 700 * US_PER_MS,
-			       .fault = "stop",
-			       .target = "master"};
+	scenario_begin_plain();
 	set_properties(line);
 	if (!s->n_eligible)
 		s->n_eligible = s->n_nodes;
 	s->restarts_by_itself |= s->platform == PLATFORM_KUBERNETES;
-	scenario_write_plain_plan();
+	scenario_write_plain_plan(1);
 	setenv(PASSWORD_VARIABLE, PASSWORD, 1);
 	if (s->rebuilds)
 		layout_begin_routing();

@@ -86,7 +86,7 @@ enum event {
 	EVENT_API_UNREADABLE, /* The platform's API has a bad moment, which only hits reads. */
 	EVENT_SNAPSHOT,
 	EVENT_ALLOCATION_OFF,
-	EVENT_ELECTION,	   /* The master steps down between two trials. */
+	EVENT_ELECTION,	   /* The master steps down. */
 	EVENT_USER_LOOKUP, /* Requests with credentials wait while a silent node is a member. */
 	EVENT_NEVER_READY, /* the next node that starts, as its platform sees it */
 	EVENT_HOOK_FAILS,  /* the next before_stop or after_rejoin */
@@ -106,6 +106,10 @@ enum event {
 	 * initializing. */
 	EVENT_RED_INDEX,
 	EVENT_OPENING_INDEX,
+	/* Another node is silent for some seconds and keeps its process, or it crashes and a
+	 * supervisor starts it. Both also count as EVENT_SECOND_CRASH. */
+	EVENT_HANG,
+	EVENT_RESTART,
 	N_STUDY_EVENTS,
 	EVENT_SPARE_RESTARTED = N_STUDY_EVENTS, /* by a supervisor, while it should stay down */
 	EVENT_SPARE_FAILS, /* The next spare that starts ends before it joins, until a repair. */
@@ -454,6 +458,7 @@ enum rule {
 	RULE_HARM_FAILS,
 	RULE_LATE_NODE_FAILS,
 	RULE_RED_FAILS,
+	RULE_DROPOUT_FAILS,
 	RULE_BLOCK_OUTLASTS_FAULT,
 	RULE_MISSED_RTO_FAILS,
 	RULE_ONE_VERDICT,
@@ -558,8 +563,8 @@ struct sim {
 	} study;
 
 	/* operator.c */
-	int last_exit_code; /* of run */
-	bool skips_repair;  /* The running verb follows a stopped drill without any repair. */
+	int first_exit_code, last_exit_code; /* of run */
+	bool skips_repair; /* The running verb follows a stopped drill without any repair. */
 
 	/* output.c */
 	char output[16384];	/* the beginning of the last verb's standard output */
@@ -578,7 +583,10 @@ struct sim {
 	bool is_undoing;	 /* A trial has reached its phase heal, and has not ended. */
 	bool had_unaccepted_red; /* in any trial, and for long enough that rejoin must see it */
 	int64_t red_since_us;
-	bool had_late_node; /* in any trial of the drill */
+	int64_t dropped_out_us; /* since when the master has not listed the node of EVENT_HANG */
+	int64_t verb_us;	/* when the last verb began */
+	bool had_dropout;	/* in this verb, and for long enough that rejoin must see it */
+	bool had_late_node;	/* in any trial of the drill */
 	bool is_broken[N_RULES];
 };
 extern struct sim *sim;
@@ -611,9 +619,13 @@ extern const char *const scenario_drivers[];
 extern const char *const scenario_faults[], *const scenario_targets[]; /* end with NULL */
 /* Fills sim->scenario, and writes plan.yml. */
 void scenario_choose(uint64_t seed);
-/* Writes a plan.yml for sim->scenario with one trial, in which the master is stopped. */
-void scenario_write_plain_plan(void);
-int64_t scenario_random_below(int64_t n); /* In a script, it returns n / 2. */
+/* Fills sim->scenario with three nodes, whose master is stopped. n_eligible is left at 0. */
+void scenario_begin_plain(void);
+/* Gives it two variants. The baseline is the cluster as it is found. */
+void scenario_make_plain_study(enum study_kind kind);
+/* Writes a plan.yml for such a scenario. */
+void scenario_write_plain_plan(int n_trials);
+int64_t scenario_random_below(int64_t n); /* In a script or a sweep, it returns n / 2. */
 bool scenario_is_watch(void);
 bool scenario_is_study(void);
 bool scenario_has_sizes(void);
@@ -823,6 +835,8 @@ void firewall_add_ports(int node, struct str *body);
 void rules_require(bool holds, enum rule rule);
 /* True if rejoin, and nothing else, decides when the targets come back. */
 bool rules_is_undo_up_to_rejoin(void);
+/* False if the scenario may fail a drill although all its events are harmless. */
+bool rules_is_cluster_sound(void);
 void rules_check_tick(void);
 void rules_note_verb(void);
 void rules_note_aim(int aim);
@@ -907,6 +921,27 @@ void shortcuts_prepare_libraries(void);
 void shortcuts_prepare_seeds(void); /* The current folder must be empty. */
 /* Returns true if db is now as it would be after sql, which the caller then does not run. */
 bool shortcuts_replace_sql(sqlite3 *db, const char *sql);
+
+/* ---- sweep.c ---- */
+
+enum { MAX_POINTS = 256 };
+/* It is in shared memory, as struct sim is. */
+struct sweep {
+	bool finds_points; /* The run without events goes on. */
+	int64_t run_us;	   /* when that began */
+	struct sweep_point {
+		int64_t us;
+		char name[80];
+	} points[MAX_POINTS];
+	int n_points;
+};
+extern struct sweep *sweep; /* NULL: this is no sweep */
+
+/* Returns the exit code. only_row counts from 1; 0: all rows. */
+int sweep_run(const char *kind, int only_row);
+/* These tell the sweep of a step, before which an event may come. */
+void sweep_note(const char *what, int node);
+void sweep_note_request(const char *method, const char *url);
 
 /* ---- console.c ---- */
 

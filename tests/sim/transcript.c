@@ -70,6 +70,7 @@ void __wrap_progress_phase(struct trial *trial)
 		[TRIAL_SETTLE] = "phase settle", [TRIAL_PROBE] = "phase probe"};
 
 	events_note_aim((int)trial->state);
+	sweep_note(notes[trial->state], NO_NODE);
 	if (script) {
 		place_first_fault(trial);
 		world_note(notes[trial->state], NO_NODE);

@@ -55,6 +55,7 @@ void world_add_moment(enum moment_kind kind, int node)
 
 void world_note(const char *what, int node)
 {
+	sweep_note(what, node);
 	if (script)
 		script_note(what);
 	if (!sim->tells_story)
