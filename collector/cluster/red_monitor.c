@@ -36,8 +36,9 @@ static int64_t longest_red_us(const struct red_monitor *m, int64_t from_us)
 
 	for (int i = 0; i < count_nodes(m); i++)
 		is_victim[i] = track_is_victim(track, i);
-	return red_health_us(observe_samples(m->observe), observe_healths(m->observe), is_victim,
-			     from_us - m->base_us);
+	return red_health_find(observe_samples(m->observe), observe_healths(m->observe), is_victim,
+			       from_us - m->base_us)
+		.longest_us;
 }
 
 static bool accepts_all(const struct red_monitor *m)

@@ -98,12 +98,6 @@ struct red_health red_health_find(const sample_rows *samples, const health_rows 
 	return red;
 }
 
-int64_t red_health_us(const sample_rows *samples, const health_rows *healths, const bool *is_victim,
-		      int64_t from_us)
-{
-	return red_health_find(samples, healths, is_victim, from_us).longest_us;
-}
-
 char *red_health_text(int64_t red_us)
 {
 	int64_t tenths = red_us / 100000;

@@ -20,9 +20,6 @@ struct red_health {
  * believed. */
 struct red_health red_health_find(const sample_rows *samples, const health_rows *healths,
 				  const bool *is_victim, int64_t from_us);
-/* The same, but returns only longest_us. */
-int64_t red_health_us(const sample_rows *samples, const health_rows *healths, const bool *is_victim,
-		      int64_t from_us);
 
 /* Returns "health was red for at least 1.2 s", rounded down so that it stays true. The caller frees
  * the text. */

@@ -211,8 +211,6 @@ static bool may_hide_election(const struct trial *t, const struct interval *gap)
 
 void contact_end(struct trial *t)
 {
-	int64_t rto_us = t->session->plan->record.rto_us;
-
 	if (open_gap(t)) {
 		end_gap(t, open_gap(t), false);
 		if (!t->interrupted)
@@ -220,13 +218,9 @@ void contact_end(struct trial *t)
 		if (t->result.given_up_as && !t->result.failed_as && !t->anomaly.kind)
 			result_add_to_reason(t, "; " CONTACT_MAY_BE_DOWN);
 	}
-	vec_for (gap, &t->contact.gaps) {
+	vec_for (gap, &t->contact.gaps)
 		if (may_hide_election(t, gap))
 			contact_give_up(t, "while the cluster may have had no master");
-		/* All nodes may have been frozen for that long. */
-		if (rto_us && gap->hi_us - gap->lo_us > rto_us)
-			contact_give_up(t, "for longer than study.rto");
-	}
 }
 
 static bool is_undecided(const metric_values *times, enum metric metric, double limit_s)

@@ -12,10 +12,10 @@ void failure_no_reelection(struct trial *trial);
 /* Fails the trial if overdue.h has found a node, and runs the loop to look for the cause. */
 void failure_if_no_rejoin(struct trial *trial);
 int failure_first_missing_victim(const struct trial *trial); /* -1: all are back */
-void failure_if_masters_changed(struct trial *trial);
+void failure_if_masters_changed(struct trial *trial);	     /* in a trial without a fault */
 /* Returns true if the cluster is not whole. That fails a trial without a fault, unless no node
  * responds. */
-bool failure_unless_whole_without_fault(struct trial *trial); /* in a trial without a fault */
+bool failure_unless_whole_without_fault(struct trial *trial);
 /* Adds the trial's failure, or the one that these functions would find now, and returns its
  * outcome. If it adds nothing, there is none. */
 enum outcome failure_describe_so_far(const struct trial *trial, struct str *text);

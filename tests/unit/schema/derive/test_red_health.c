@@ -35,7 +35,7 @@ static int64_t red_us_beside(const char *polls, bool is_victim, char of_other)
 						       .view = &views[1],
 						       .node = 1});
 	}
-	return red_health_us(&samples, &healths, victims, 0);
+	return red_health_find(&samples, &healths, victims, 0).longest_us;
 }
 
 static int64_t red_us_of(const char *polls, bool is_victim)
@@ -81,8 +81,9 @@ static void a_view_during_a_slow_poll_counts_too(void **unused)
 			{.done_us = 600, .view = &with}};
 		struct health_row reds[] = {{300, 100, 0, HEALTH_RED}, {500, 10, 0, HEALTH_RED}};
 
-		assert_int_equal(red_health_us(&(sample_rows){.v = views, .n = 4},
-					       &(health_rows){.v = reds, .n = 2}, victims, 0),
+		assert_int_equal(red_health_find(&(sample_rows){.v = views, .n = 4},
+						 &(health_rows){.v = reds, .n = 2}, victims, 0)
+					 .longest_us,
 				 has_master ? 190 : 0);
 	}
 }
