@@ -1,6 +1,7 @@
 #include "collector/cluster/monitor.h"
 #include "collector/cluster/dropouts.h"
 #include "collector/cluster/red_monitor.h"
+#include "lib/cli/log.h"
 #include "lib/cli/slow_wait.h"
 #include "lib/clock.h"
 #include "lib/mem.h"
@@ -32,7 +33,8 @@ struct monitor {
 
 	struct dropouts dropouts;
 	char *failure;
-	bool is_red_unknown, has_refused;
+	char *unknown_red; /* what red_monitor_describe_unknown has said; or NULL */
+	bool has_refused;
 };
 
 static bool only_records(const struct monitor *m)
@@ -53,7 +55,8 @@ static void judge_red_health(struct monitor *m)
 {
 	str_auto struct str detail = STR_INIT;
 
-	m->is_red_unknown |= m->red.is_unknown;
+	if (m->red.is_unknown && !m->unknown_red)
+		m->unknown_red = red_monitor_describe_unknown(&m->red);
 	if (!m->red.is_unplanned || m->has_recorded_red_failure)
 		return;
 	m->has_recorded_red_failure = true;
@@ -109,10 +112,13 @@ static void record_dropouts(struct monitor *m, enum dropout_kind kind)
 		return;
 	str_add_list(&detail, (const char *const *)names->v, names->n, MAX_NAMED_NODES);
 	str_add(&detail, " dropped out of the cluster, and returned without a restart");
-	if (kind == DROPOUT_UNPLANNED)
+	if (kind == DROPOUT_UNPLANNED) {
 		fail_drill(m, detail.s);
-	else
+	} else {
 		cluster_add_incident(m->session, 0, INCIDENT_CHANGED_UNSEEN, detail.s);
+		log_warn("%s; that fails no drill before its first change, or in a long pause",
+			 detail.s);
+	}
 	vec_free(names);
 }
 
@@ -252,6 +258,7 @@ void monitor_free(struct monitor *m)
 		return;
 	dropouts_done(&m->dropouts);
 	free(m->failure);
+	free(m->unknown_red);
 	free(m);
 }
 
@@ -284,10 +291,10 @@ int monitor_check(struct monitor *m, struct err *err)
 	look(m);
 	if (m->observe)
 		renew_period_unless_red(m);
-	m->has_refused = m->failure || m->is_red_unknown;
+	m->has_refused = m->failure || m->unknown_red;
 	if (!m->has_refused)
 		return 0;
-	return err_set(err, ERR_ENV, "%s", m->failure ? m->failure : RED_MONITOR_UNKNOWN);
+	return err_set(err, ERR_ENV, "%s", m->failure ? m->failure : m->unknown_red);
 }
 
 bool monitor_has_refused(const struct monitor *m)

@@ -145,6 +145,7 @@ static void on_response(void *arg, const struct http_answer *answer)
 
 	if (!root) {
 		request->has_failed = true;
+		m->refusal = answer->status == 200 ? 0 : answer->status;
 		m->again_us = 0;
 		return;
 	}
@@ -340,6 +341,16 @@ void red_monitor_describe_failure(const struct red_monitor *m, const char *durin
 		str_addf(text, " during %s,", during);
 	str_add(text, " although there was a master");
 	add_unaccepted(m, RED_INDICES_FEW_NAMES, text);
+}
+
+char *red_monitor_describe_unknown(const struct red_monitor *m)
+{
+	mem_auto char *result =
+		m->refusal ? mem_printf("HTTP %ld", m->refusal) : mem_strdup("no usable response");
+
+	return mem_printf("health was red, and no node told rejoin which indices were unavailable "
+			  "(GET /_cluster/health?level=indices: %s)",
+			  result);
 }
 
 /* Says why red health has failed nothing, although no index has a name. */

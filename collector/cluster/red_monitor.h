@@ -15,7 +15,6 @@
 
 /* The nodes get this long to name the red indices. */
 constexpr int64_t RED_MONITOR_ASKING_US = 15'000'000;
-#define RED_MONITOR_UNKNOWN "health was red, and no node told rejoin which indices were unavailable"
 
 /* It must not be copied. {} is a monitor that has not begun. */
 struct red_monitor {
@@ -41,6 +40,7 @@ struct red_monitor {
 	int first_node;		  /* to ask, because it has told last */
 	int64_t asking_since_us;  /* 0: the last request for names has its response */
 	int64_t again_us;	  /* It asks no sooner. */
+	long refusal;		  /* the HTTP status of the last request that has failed; or 0 */
 	int64_t told_us, took_us; /* of the last response */
 };
 
@@ -67,5 +67,7 @@ void red_monitor_describe(const struct red_monitor *monitor, const char *during,
  * grows. */
 void red_monitor_describe_failure(const struct red_monitor *monitor, const char *during,
 				  struct str *text);
+/* For is_unknown. The caller frees the text. */
+char *red_monitor_describe_unknown(const struct red_monitor *monitor);
 
 #endif

@@ -1,4 +1,5 @@
 #include "collector/drill/drill.h"
+#include "collector/trial/checks/contact.h"
 #include "collector/trial/checks/overdue.h"
 #include "collector/trial/shutdown.h"
 #include "schema/store/resumable.h"
@@ -63,6 +64,16 @@ static void add_place_of_log(const struct driver_node *node, struct str *text)
 		str_addf(text, " (a package writes its log file to /var/log/%s/)", node->product);
 }
 
+/* The nodes may all be running. */
+static bool advise_on_lost_contact(const struct trial *t, struct str *text)
+{
+	if (!contact_is_lost(t) || t->anomaly.kind)
+		return false;
+	str_add(text, "check your network and the cluster, and run 'rejoin heal' once the nodes "
+		      "respond");
+	return true;
+}
+
 static bool advise_on_failed_start(const struct trial *t, struct str *text)
 {
 	if (t->session->driver->ops->hosting != HOSTING_SERVICES)
@@ -117,7 +128,8 @@ void way_out_of_open_steps(const struct trial *t, struct err *err)
 	str_auto struct str text = STR_INIT;
 
 	if (!advise_on_stuck_nodes(t, &text) && !advise_on_pending_stops(t, &text) &&
-	    !advise_on_failed_start(t, &text) && !advise_on_hooks(t, &text))
+	    !advise_on_lost_contact(t, &text) && !advise_on_failed_start(t, &text) &&
+	    !advise_on_hooks(t, &text))
 		str_add(&text, "fix the problem and run 'rejoin heal'");
 	str_add(&text, "; then continue with 'rejoin run --resume'");
 	if (condition)

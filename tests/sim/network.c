@@ -21,6 +21,7 @@ struct move {
 struct http {
 	bool has_credentials;
 	bool is_of_api;
+	bool is_copy, has_moved_host;
 	struct move own_move; /* of http_open_at */
 };
 
@@ -367,11 +368,15 @@ int http_open_like(const struct http *http, struct http **ret_http, struct err *
 {
 	*ret_http = mem_alloc(sizeof **ret_http);
 	**ret_http = *http;
+	(*ret_http)->is_copy = true;
 	return 0;
 }
 
 void http_close(struct http *http)
 {
+	/* run --resume may heal first, and then does not know where that has found the nodes. */
+	if (http && http->has_moved_host && !http->is_copy)
+		memset(moves, 0, sizeof moves);
 	free(http);
 }
 
@@ -405,6 +410,7 @@ void http_move(struct http *http, const char *host, const char *address)
 	while (move->host[0] && !str_same(move->host, host))
 		move++;
 	set_move(move, host, address);
+	http->has_moved_host = true;
 }
 
 void http_add_address(struct http *http, const char *host, const char *address)

@@ -136,7 +136,10 @@ static bool finish_run(void)
 
 	rules_require(operator_drill(), RULE_ENDS);
 	evidence_check(n_of_outcome);
-	return !memchr(sim->is_broken, true, sizeof sim->is_broken);
+	for (int rule = 0; rule < N_RULES; rule++)
+		if (sim->is_broken[rule])
+			return false;
+	return true;
 }
 
 static bool run_row(const struct kind *kind, const struct sweep_event *event,
