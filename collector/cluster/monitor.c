@@ -6,10 +6,10 @@
 #include "lib/clock.h"
 #include "lib/mem.h"
 
-constexpr int64_t TICK_US = 100 * US_PER_MS;
-constexpr int64_t LONG_PAUSE_US = 60 * US_PER_S;
-constexpr int64_t VERDICT_US = RED_MONITOR_ASKING_US + RED_LASTING_US;
-constexpr size_t MAX_NAMED_NODES = 4;
+static constexpr int64_t TICK_US = 100 * US_PER_MS;
+static constexpr int64_t LONG_PAUSE_US = 60 * US_PER_S;
+static constexpr int64_t VERDICT_US = RED_MONITOR_ASKING_US + RED_LASTING_US;
+static constexpr size_t MAX_NAMED_NODES = 4;
 
 struct monitor {
 	const struct session *session;

@@ -4,7 +4,7 @@
 #include "schema/track/track.h"
 
 /* If the number of red indices has not fallen for this long, no index is waiting for its turn. */
-constexpr int64_t LONGEST_TURN_US = 15'000'000;
+static constexpr int64_t LONGEST_TURN_US = 15'000'000;
 
 static int64_t number_at(const json_t *object, const char *key)
 {

@@ -41,7 +41,8 @@ struct spare {
 struct spares {
 	struct session full; /* with their driver, which is open while any of them is down */
 	struct restart_check *restart_check;
-	VEC(struct spare) all; /* in the order in which they are stopped */
+	VEC(struct spare) all;	 /* in the order in which they are stopped */
+	int64_t lost_contact_us; /* while they start; 0: a node has listed the members */
 };
 
 static inline bool spare_is_down(const struct spare *spare)

@@ -529,6 +529,7 @@ enum loop_end loop_wait(struct loop *loop, bool (*done)(void *arg), void *arg, i
 		run_round(loop);
 	}
 	loop_timer_stop(loop, &deadline);
+	/* NOLINTNEXTLINE(*StackAddressEscape): a timer that is not set is in no list */
 	return end;
 }
 

@@ -350,9 +350,10 @@ static void check_readiness(void)
 	if (str_same(sim->scenario.target, "cascade") || world_has_taken_node() ||
 	    sim->world.state.excluded || sim->happened & EVENT(SECOND_CRASH))
 		return;
-	/* This plan has allow: [unready_nodes], which also accepts what an earlier run or a hook
-	 * has left. */
-	if (sim->scenario.has_broken_probe && (sim->skips_repair || may_hook_have_restarted()))
+	/* This plan has allow: [unready_nodes], which also accepts what an earlier run, a hook
+	 * or a spare's start has left. */
+	if (sim->scenario.has_broken_probe &&
+	    (sim->skips_repair || may_hook_have_restarted() || scenario_has_sizes()))
 		return;
 	/* Clients already do without a spare that is meant to be down. */
 	each_node (i)
@@ -599,8 +600,8 @@ static bool must_pass(bool is_resumed)
 	/* The node that a hook has restarted may still be down. */
 	if (sim->skips_repair && sim->restarted_by_hook)
 		return false;
-	/* Each turn of a variant needs the same settings, and a new index has another delay. */
-	if (scenario_is_study() && sim->scenario.rebuilds)
+	/* Each turn and each run need the same settings, and a new index has another delay. */
+	if ((scenario_is_study() || is_resumed) && sim->scenario.rebuilds)
 		allowed &= ~EVENT(APPLICATION);
 	if (sim->skips_repair)
 		allowed &= ~(EVENT(GUARD) | EVENT(ALLOCATION_OFF));

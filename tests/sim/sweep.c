@@ -12,9 +12,9 @@
 #include <unistd.h>
 
 /* Steps that follow each other more closely make one point. */
-constexpr int64_t BURST_US = 250 * US_PER_MS;
+static constexpr int64_t BURST_US = 250 * US_PER_MS;
 /* A longer wait has a point in its middle, too. */
-constexpr int64_t LONG_WAIT_US = 1500 * US_PER_MS;
+static constexpr int64_t LONG_WAIT_US = 1500 * US_PER_MS;
 
 struct sweep *sweep;
 
