@@ -217,7 +217,7 @@ static void end_polls(struct monitor *m)
 
 struct monitor *monitor_new(const struct session *s)
 {
-	if (s->driver->ops->owns_nodes)
+	if (s->driver->ops->owns_nodes || !s->plan->clusters.v[0].hosts.n)
 		return NULL;
 	struct monitor *m = mem_alloc(sizeof *m);
 
